@@ -21,6 +21,12 @@ PartitionLeader later_leader(const PartitionLeader& known,
   return is_older ? known : PartitionLeader{told.leader_id, told.leader_epoch};
 }
 
+const PartitionLeader* leader_in(const std::vector<PartitionLeader>& partitions,
+                                 int32_t partition) {
+  const bool exists = partition >= 0 && partition < static_cast<int32_t>(partitions.size());
+  return exists && partitions[partition].broker_id >= 0 ? &partitions[partition] : nullptr;
+}
+
 }  // namespace
 
 Cluster::Cluster(Env& env, const ConnectionConfig& config) : env_(env), config_(config) {}
@@ -63,9 +69,13 @@ std::optional<int32_t> Cluster::known_partition_count(const std::string& name) c
 const PartitionLeader* Cluster::known_leader(const std::string& name, int32_t partition) const {
   const auto found = topics_.find(name);
   if (found == topics_.end() || !is_fresh(found->second)) return nullptr;
-  const std::vector<PartitionLeader>& partitions = found->second.partitions;
-  const bool exists = partition >= 0 && partition < static_cast<int32_t>(partitions.size());
-  return exists && partitions[partition].broker_id >= 0 ? &partitions[partition] : nullptr;
+  return leader_in(found->second.partitions, partition);
+}
+
+const PartitionLeader* Cluster::last_known_leader(const std::string& name,
+                                                  int32_t partition) const {
+  const auto found = topics_.find(name);
+  return found == topics_.end() ? nullptr : leader_in(found->second.partitions, partition);
 }
 
 Connection* Cluster::usable_connection_to(int32_t broker_id) const {

@@ -46,6 +46,8 @@ class Cluster {
   std::optional<int32_t> known_partition_count(const std::string& topic) const;
   const PartitionLeader* known_leader(const std::string& topic, int32_t partition) const;
   Connection* usable_connection_to(int32_t broker_id) const;
+  // Like known_leader(), but also if the metadata is too old or was invalidated.
+  const PartitionLeader* last_known_leader(const std::string& topic, int32_t partition) const;
   // For a cluster that looks up no topics: copies the broker addresses that `other` knows.
   void learn_brokers_of(const Cluster& other) { brokers_ = other.brokers_; }
   // Takes the leader that a broker has named when it rejected a request (KIP-951). Returns whether

@@ -200,10 +200,11 @@ class Consumer final : private GroupReader {
   std::deque<TopicPartition> in_line_;   // partitions whose answer has arrived, in order of arrival
   std::map<int32_t, Session> sessions_;  // by leader
   std::set<int32_t> asked_;              // brokers that have yet to answer
-  GroupPositions given_up_;              // used only without the rule forget_offsets_given_up
-  bool is_held_back_ = false;            // the assigned partitions are about to be revoked
-  std::optional<Error> failure_;         // the next poll() returns it
-  Alarm news_;                           // wakes a waiting poll()
+  Instant lookup_due_ = Instant::far_future();  // a lookup of leaders that takes longer is slow
+  GroupPositions given_up_;       // used only without the rule forget_offsets_given_up
+  bool is_held_back_ = false;     // the assigned partitions are about to be revoked
+  std::optional<Error> failure_;  // the next poll() returns it
+  Alarm news_;                    // wakes a waiting poll()
   std::optional<Membership> membership_;
   Scope scope_;
 };

@@ -52,12 +52,14 @@ Instant Consumer::ask_brokers() {
     const std::span<Asked> of_one = first_leader_of(rest);
     rest = rest.subspan(of_one.size());
     asked_.insert(of_one.front().leader);
+    if (of_one.front().leader == kAnyBroker)
+      lookup_due_ = now + config_.connection.retry_backoff_max;
     std::vector<Asked> question(of_one.begin(), of_one.end());
     if (std::ranges::any_of(question, &Asked::is_in_doubt))
       std::erase_if(question, [](const Asked& part) { return !part.is_in_doubt; });
     scope_.spawn(ask(std::move(question)));
   }
-  return next;
+  return lookup_due_ > now ? std::min(next, lookup_due_) : next;
 }
 
 // Returns what to ask about the partition. Leaves `id` empty, because most questions are not sent.
@@ -65,7 +67,10 @@ Consumer::Asked Consumer::next_question(const TopicPartition& id, const Assigned
   Asked part{.id = {}, .course = assigned.course, .offset = assigned.position};
   const bool asks_group = !assigned.position && assigned.asks_group && membership_ &&
                           config_.safety.begin_where_group_is;
-  const PartitionLeader* const known = cluster_.known_leader(id.topic, id.partition);
+  const PartitionLeader* known = cluster_.known_leader(id.topic, id.partition);
+  // The lookup may hang on a broker that is cut off. That must not stop partitions that work.
+  if (known == nullptr && assigned.failures == 0 && env_.clock.now() >= lookup_due_)
+    known = cluster_.last_known_leader(id.topic, id.partition);
   if (asks_group || known == nullptr) {
     part.leader = asks_group ? kItsGroup : kAnyBroker;
     return part;
@@ -93,6 +98,7 @@ Task<void> Consumer::ask(std::vector<Asked> parts) {
   else
     answered = co_await fetch_from(all);
   asked_.erase(whom);
+  if (whom == kAnyBroker) lookup_due_ = Instant::far_future();
   if (!answered && whom >= 0)
     for (const Asked& part : parts) cluster_.invalidate(part.id.topic);
   if (!answered) {
