@@ -31,11 +31,12 @@ std::optional<Slice> slice_of(const Slice& owner, const std::optional<Bytes>& pa
 void Consumer::drop_fetched(const TopicPartition& id, Assigned& assigned) {
   if (assigned.fetched && assigned.fetched->given < assigned.fetched->records.size())
     emit(env_.probe, number_,
-         history::RecordsDropped{.topic = id.topic,
-                                 .partition = id.partition,
-                                 .offset = *assigned.position,
-                                 .count = static_cast<int64_t>(assigned.fetched->records.size() -
-                                                               assigned.fetched->given)});
+         history::RecordsDropped{
+             .topic = id.topic,
+             .partition = id.partition,
+             .offset = assigned.fetched->records[assigned.fetched->given].offset,
+             .count =
+                 static_cast<int64_t>(assigned.fetched->records.size() - assigned.fetched->given)});
   assigned.fetched.reset();
 }
 

@@ -3,8 +3,34 @@
 #include "broker/groups/group_coordinator.h"
 
 #include "broker/base/assert.h"
+#include "broker/history/states.h"
 
 namespace faultline::groups {
+namespace {
+
+// What history::GroupDecided reports of a group.
+struct Outline {
+  explicit Outline(const GroupState& state)
+      : phase(state.phase),
+        generation(state.generation),
+        members(static_cast<int32_t>(state.members.size())) {}
+  history::GroupDecided::State to_event() const { return {to_string(phase), generation, members}; }
+  bool operator==(const Outline&) const = default;
+
+  GroupPhase phase;
+  int32_t generation;
+  int32_t members;
+};
+
+void emit_loaded(Probe& probe, const std::string& group, const Offsets& offsets) {
+  if (!probe.wants_details()) return;
+  history::OffsetsLoaded event{group, {}};
+  for (const auto& [key, offset] : offsets)
+    event.offsets.push_back({key.topic, key.partition, offset.offset});
+  emit(probe, 0, event);
+}
+
+}  // namespace
 
 class GroupCoordinator::Waiter {
  public:
@@ -72,6 +98,7 @@ Task<void> GroupCoordinator::run_shard(CoordinatorShard* shard) {
   }
   // Loading may have taken longer than a session, and heartbeats did not count during that time.
   for (auto& [name, group] : shard->groups) {
+    emit_loaded(env_.probe, name, group.offsets);
     begin_sessions(group.state, env_.clock.now());
     if (group.share)
       for (const auto& [id, member] : group.share->members) begin_share_session(name, id);
@@ -181,7 +208,10 @@ std::optional<Output> GroupCoordinator::step_group(const std::string& name, cons
                                                    RequestId request) {
   Group& group = *find_group(name);
   const Moment moment{env_.clock.now(), env_.clock.wall_now().to_ms()};
+  const Outline before(group.state);
   Outputs outputs = step(group.state, rules_.classic, config_.group, moment, input);
+  if (const Outline after(group.state); after != before)
+    emit(env_.probe, 0, history::GroupDecided{name, before.to_event(), after.to_event()});
   std::optional<Output> own;
   const auto route = [&](RequestId to, Output output) {
     if (to == request) {

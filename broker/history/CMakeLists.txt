@@ -1,6 +1,6 @@
 faultline_library(
   faultline_history
-  SRCS clients.cc records.cc
+  SRCS clients.cc records.cc states.cc
   HDRS applications.h clients.h commits.h compaction.h groups.h log.h machines.h markers.h marks.h omissions.h operations.h programs.h quorum.h reads.h
-       records.h recovery.h replicas.h sends.h share_reasons.h shares.h snapshots.h streams.h transactions.h
+       records.h recovery.h replicas.h sends.h share_reasons.h shares.h snapshots.h states.h streams.h transactions.h
   DEPS faultline_env)

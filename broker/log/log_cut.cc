@@ -6,6 +6,7 @@
 
 #include "broker/log/file_names.h"
 #include "broker/log/log.h"
+#include "broker/log/rebuilt_state.h"
 #include "broker/log/whole_file.h"
 
 namespace faultline::log {
@@ -49,6 +50,7 @@ Task<Result<void>> Log::truncate_in_turn(Offset offset) {
   CO_TRY(co_await load_producers(log_end_offset_));
   forget_committed_ends();
   tracer_->tell<history::LogTruncated>(log_end_offset_, "truncation");
+  emit_rebuilt_state(env_.probe, *this);
   changed_.notify_all();
   co_return Result<void>{};
 }

@@ -10,6 +10,7 @@
 #include "broker/log/directory_files.h"
 #include "broker/log/file_names.h"
 #include "broker/log/known_names.h"
+#include "broker/log/rebuilt_state.h"
 #include "broker/log/retired_files.h"
 #include "broker/log/salvage.h"
 #include "broker/log/whole_file.h"
@@ -129,6 +130,7 @@ Task<Result<void>> Recovery::settle() {
   forget_committed_ends();
   tracer_->tell<history::LogRecovered>(log_start_offset_, log_end_offset_, options_.was_clean,
                                        std::move(scanned_), high_watermark_);
+  emit_rebuilt_state(env_.probe, *this);
   const Segment& active = segments_.active();
   if (active.has_file())
     tracer_->tell<history::LogFile>(active.path(FileKind::kLog), active.base_offset());

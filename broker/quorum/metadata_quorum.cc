@@ -8,6 +8,7 @@
 
 #include "broker/history/log.h"
 #include "broker/history/replicas.h"
+#include "broker/history/states.h"
 #include "broker/log/file_names.h"
 #include "broker/log/whole_file.h"
 #include "broker/quorum/metadata_fold.h"
@@ -95,6 +96,17 @@ void tell_decided(Probe& probe, const metadata::MetadataImage& image,
                                    partition.eligible_leader_replicas,
                                    partition.leader_recovery_state != 0});
   }
+}
+
+std::vector<history::BrokerDecided> registrations_in(const metadata::MetadataImage& image) {
+  using Event = history::BrokerDecided;
+  std::vector<Event> all;
+  for (const auto& [id, broker] : image.brokers) {
+    const std::string_view unfenced =
+        broker.in_controlled_shutdown ? Event::kStopping : Event::kActive;
+    all.push_back({id, broker.epoch, std::string(broker.is_fenced ? Event::kFenced : unfenced)});
+  }
+  return all;
 }
 
 // Returns the high watermark as an event, with the voters whose copies it counts.
@@ -402,6 +414,8 @@ Task<Result<void>> MetadataQuorum::apply_committed() {
   emit(env_.probe, history::partition_entity(log_.partition().topic, log_.partition().partition),
        committed(state_, log_.partition()));
   FoldNotes notes;  // only the final state of partitions is reported
+  std::vector<history::BrokerDecided> before_fold;
+  if (state_.role == Role::kLeader) before_fold = registrations_in(image_);
   while (applied_ < end) {
     log::ReadRequest request;
     request.offset = applied_;
@@ -418,6 +432,8 @@ Task<Result<void>> MetadataQuorum::apply_committed() {
   }
   if (state_.role == Role::kLeader) {
     tell_decided(env_.probe, image_, notes.changed);
+    for (const history::BrokerDecided& now : registrations_in(image_))
+      if (std::ranges::count(before_fold, now) == 0) emit(env_.probe, 0, now);
     unclean_elections_ += notes.unclean_elections;
   }
   log_.set_high_watermark(end);

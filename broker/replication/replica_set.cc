@@ -6,10 +6,17 @@
 
 #include "broker/history/log.h"
 #include "broker/history/replicas.h"
+#include "broker/history/states.h"
 #include "broker/wire/record_batch.h"
 
 namespace faultline::replication {
 namespace {
+
+void emit_proposal(Probe& probe, const TopicPartition& id, const ProposeIsr& proposal) {
+  history::InSyncProposed event{id.topic, id.partition, {}};
+  for (const auto& [member, broker_epoch] : proposal.isr) event.in_sync.push_back(member);
+  emit(probe, history::partition_entity(id.topic, id.partition), event);
+}
 
 // Returns whether the metadata has this epoch of the broker, and the broker is neither fenced nor
 // shutting down.
@@ -326,6 +333,7 @@ void ReplicaSet::step(Partition& partition, const LeaderInput& input) {
     } else if (const auto* proposal = std::get_if<ProposeIsr>(&output)) {
       partition.proposed_to_join = static_cast<int64_t>(proposal->isr.size()) -
                                    static_cast<int64_t>(partition.leader.isr.size());
+      emit_proposal(env_.probe, partition.id, *proposal);
       proposals_.add(partition, *proposal);
     }
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "broker/base/assert.h"
 #include "broker/history/share_reasons.h"
 #include "broker/history/shares.h"
 #include "broker/server/handlers/common.h"
@@ -11,6 +12,20 @@ namespace faultline::server {
 
 using share::ShareKey;
 using share::ShareState;
+
+namespace {
+
+// Returns whether the next leader would restore these states from `stored`. It does not know who
+// has the acquired records.
+bool reads_back(const ShareState& stored, const share::RecordStates& states) {
+  const auto read = share::RecordStates::restore(stored.start, stored.batches);
+  return read && std::ranges::all_of(share::changes_between(states, *read), [](const auto& change) {
+           return change.before.state == share::RecordState::kAcquired &&
+                  change.after.state == share::RecordState::kAvailable;
+         });
+}
+
+}  // namespace
 
 void ShareHost::set_broker(BrokerContext& broker) {
   broker_ = &broker;
@@ -207,6 +222,7 @@ Task<wire::KafkaError> ShareHost::store(ShareKey key) {
   ShareState state = shared.stored;
   state.start = shared.states->start();
   state.batches = shared.states->to_stored();
+  if (broker_->env.probe.wants_details()) ASSERT(reads_back(state, *shared.states));
   if (state == shared.stored) co_return Error::kNone;  // another request has stored it, too
   const Error written = co_await progress_.write(std::move(key), state);
   if (written == Error::kNone)

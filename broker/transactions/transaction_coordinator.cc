@@ -3,10 +3,12 @@
 // writes records.
 #include "broker/transactions/transaction_coordinator.h"
 
+#include "broker/base/assert.h"
 #include "broker/base/prng.h"
 #include "broker/coordinator/key_place.h"
 #include "broker/history/markers.h"
 #include "broker/history/records.h"
+#include "broker/history/states.h"
 #include "broker/transactions/transaction_records.h"
 #include "broker/wire/state_log.h"
 
@@ -24,6 +26,26 @@ void tell(Probe& probe, const std::string& id, const Transaction& transaction,
        Decided{id, transaction.producer.id, transaction.producer.epoch,
                std::string(to_string(transaction.phase)), transaction.timeout_ms,
                std::string(progress)});
+}
+
+void emit_loaded(Probe& probe, const std::string& id, const Transaction& transaction) {
+  tell(probe, id, transaction, Decided::kLoaded);
+  if (transaction.phase != Phase::kOngoing && !transaction.is_ending()) return;
+  history::TransactionLoaded event{id, transaction.producer.id, {}};
+  for (const TopicPartition& each : transaction.partitions)
+    event.partitions.push_back({each.topic, each.partition});
+  emit(probe, stream_id(id) >> 16, event);
+}
+
+// Returns whether the next coordinator would read this transaction from the record. The record
+// lacks the previous epoch.
+bool reads_back(const coordinator::StateRecord& record, const Transaction& transaction) {
+  const auto entry = parse_record(record.key, record.value);
+  if (!entry || !*entry) return false;
+  std::optional<Transaction> read = (*entry)->transaction;
+  if (!read) return transaction.phase == Phase::kDead;
+  read->previous = transaction.previous;
+  return *read == transaction;
 }
 
 }  // namespace
@@ -70,7 +92,7 @@ Task<void> TransactionCoordinator::run_shard(Shard* shard) {
     co_return;
   }
   for (const auto& [id, transaction] : shard->transactions)
-    tell(env_.probe, id, transaction.now, Decided::kLoaded);
+    emit_loaded(env_.probe, id, transaction.now);
   for (const auto& [id, transaction] : shard->transactions) advance(*shard, id, Resume{});
   shard->state.fibers().spawn(run_checks(shard));
   co_await shard->state.run_writer();
@@ -201,6 +223,7 @@ void TransactionCoordinator::store(Shard& shard, const std::string& id) {
   const Transaction& decided = *shard.transactions[id].stored;
   tell(env_.probe, id, decided, Decided::kWriting);
   write.records.push_back(record_of(id, decided));
+  if (env_.probe.wants_details()) ASSERT(reads_back(write.records.back(), decided));
   write.on_end = [this, &shard, id](const Result<coordinator::Written>& outcome) {
     on_stored(shard, id, outcome);
   };

@@ -8,6 +8,7 @@
 #include "scenarios/check/replica_checks.h"
 #include "scenarios/check/service_checks.h"
 #include "scenarios/check/share_checks.h"
+#include "scenarios/check/step_checks.h"
 #include "scenarios/check/suite.h"
 #include "scenarios/check/transaction_checks.h"
 #include "scenarios/check/vote_checks.h"
@@ -81,6 +82,11 @@ std::unique_ptr<Checker> make_transaction_checks(EventBus& bus, const Sources& s
   return subscribed<TransactionChecks>(bus, bus, sources.transactions);
 }
 
+template <std::unique_ptr<Checker> (*kMake)(EventBus& bus, const OpenTransactions& logs)>
+std::unique_ptr<Checker> make_with_transactions(EventBus& bus, const Sources& sources) {
+  return kMake(bus, sources.transactions);
+}
+
 constexpr Row kRows[] = {
     {"I7", kAlways, make<make_offsets_checker>},
     // In a cluster, LeaderReads judges R1: a new leader learns what is committed a little later
@@ -112,6 +118,12 @@ constexpr Row kRows[] = {
     {"Gp1 Gp2 Gp3 Gp4 Gp5 Gp6 Gp7 Gp8 Gp9", kAlways, make_group_checks},
     {"T1 T2 T3 T4 T5 T6 T7 T8", kAlways, make_transaction_checks},
     {"Sg1 Sg2 Sg3 Sg4", kAlways, make_plain<ShareChecks>},
+    {"S2", kAlways, make_with_transactions<make_rebuilt_logs_checker>},
+    {"T1", kAlways, make_with_transactions<make_aborted_lists_checker>},
+    {"I1 I4", kCluster, make<make_watermarks_checker>},
+    {"I2 I6", kCluster, make<make_partition_elections_checker>},
+    {"I9", kCluster, make<make_ballots_checker>},
+    {"Gp2", kAlways, make<make_group_changes_checker>},
     {"B1 A1 St1 St2 St3", 0, nullptr},  // in scenarios/run, which knows plan, programs and streams
 };
 

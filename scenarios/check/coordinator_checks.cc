@@ -179,13 +179,26 @@ void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
   if (event.phase != "PrepareAbort" || is_wanted || has_wrong_clocks_) return;
   states_.count_check();
   const int64_t age_ns = moment.header.time_ns - since_ns;
-  if (age_ns + kClockSkewNs >= int64_t{event.timeout_ms} * 1'000'000) return;
+  if (age_ns + kClockSkewNs >= int64_t{event.timeout_ms} * 1'000'000)
+    return judge_forced_abort(moment, event);
   Finding finding =
       finding_at(moment, {.name = "transaction of " + event.id}, "transactions-get-their-time",
                  fmt::format("its producer has {} ms to end it", event.timeout_ms),
                  fmt::format("its coordinator aborts it after {} ms", age_ns / 1'000'000));
   finding.since_ns = since_ns;
   states_.violated(std::move(finding));
+}
+
+// In the same epoch, the producer could go on as if its transaction were still open.
+void CoordinatorChecks::judge_forced_abort(const Moment& moment, const Decided& event) {
+  const State& stored = known_[event.id].stored;
+  fencing_.count_check();
+  const bool is_same = event.producer_id == stored.producer && event.epoch == stored.epoch;
+  if (!is_same || stored.phase != "Ongoing" || event.epoch == INT16_MAX) return;
+  fencing_.violated(
+      finding_at(moment, {.name = "transaction of " + event.id}, "forced-abort-fences", "",
+                 fmt::format("node {} aborts it after its timeout, and stays in epoch {}",
+                             moment.header.node, event.epoch)));
 }
 
 void CoordinatorChecks::judge_memory(const Moment& moment, const Decided& event,

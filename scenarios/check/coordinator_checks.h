@@ -60,6 +60,7 @@ class CoordinatorChecks final : public Checker {
   void judge_step(const Moment& moment, const history::TransactionDecided& event,
                   const Known& known);
   void judge_time(const Moment& moment, const history::TransactionDecided& event);
+  void judge_forced_abort(const Moment& moment, const history::TransactionDecided& event);
   void judge_memory(const Moment& moment, const history::TransactionDecided& event,
                     const Known& known);
 

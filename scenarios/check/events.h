@@ -21,6 +21,7 @@
 #include "broker/history/replicas.h"
 #include "broker/history/shares.h"
 #include "broker/history/snapshots.h"
+#include "broker/history/states.h"
 #include "broker/history/streams.h"
 #include "broker/history/transactions.h"
 #include "scenarios/check/claim.h"
@@ -41,8 +42,8 @@ struct EventTypes {
 using RecordedEvents = EventTypes<
     history::LogAppended, history::LogFlushed, history::BrokerAcked, history::SendInvoked,
     history::SendAcked, history::FetchSent, history::Polled, history::WatermarkMoved,
-    history::PassedOver, history::StableRead, history::CommitSent, history::CommitAnswered,
-    history::RecordKeyed, history::RecordDerived, history::LogTransaction,
+    history::PassedOver, history::StableRead, history::AbortedListed, history::CommitSent,
+    history::CommitAnswered, history::RecordKeyed, history::RecordDerived, history::LogTransaction,
     history::TransactionDecided, history::LogFile, history::LogRecovered, history::LogTruncated,
     history::LogStartMoved, history::LogFenced, history::LogCompacted, history::LogAudited,
     history::LogDeleted, history::SendFailed, history::SendUnknown, history::SendRefused,
@@ -63,7 +64,8 @@ using RecordedEvents = EventTypes<
     history::ProgramProgress, history::PolledInVain, history::FileRead, history::CallRefused,
     history::BrokerStarted, history::SentAgain, history::OldTimestamp, history::StreamRecordSeen,
     history::StreamsAsked, history::StreamState, history::ShareBegan, history::ShareTaken,
-    history::ShareEnded>;
+    history::ShareEnded, history::LogRebuilt, history::InSyncProposed, history::BrokerDecided,
+    history::GroupDecided, history::OffsetsLoaded, history::TransactionLoaded>;
 
 // Published before each recorded event. Its time is that of the event.
 struct TimePassed {};

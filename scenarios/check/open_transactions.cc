@@ -16,6 +16,9 @@ void OpenTransactions::on(const Moment& moment, const history::LogTransaction& e
   std::erase_if(log.open, [&](LoggedTransaction& each) {
     if (each.producer != event.producer_id) return false;
     each.end_offset = event.end_offset;
+    using Event = history::LogTransaction;
+    if (each.first_offset == event.first_offset)
+      each.outcome = event.state == Event::kCommitted ? Event::kCommitted : Event::kAborted;
     log.ended.push_back(each);
     return true;
   });
@@ -61,6 +64,7 @@ void OpenTransactions::cut(const LogKey& key, Offset end) {
   Log& log = logs_[key];
   while (!log.ended.empty() && log.ended.back().end_offset > end) {
     log.ended.back().end_offset = -1;
+    log.ended.back().outcome = {};
     log.open.push_back(log.ended.back());
     log.ended.pop_back();
   }
@@ -77,6 +81,13 @@ const std::vector<LoggedTransaction>& OpenTransactions::open_at(
   static const std::vector<LoggedTransaction> kNone;
   const auto log = logs_.find({node, partition});
   return log == logs_.end() ? kNone : log->second.open;
+}
+
+const std::vector<LoggedTransaction>& OpenTransactions::ended_at(
+    int32_t node, const TopicPartition& partition) const {
+  static const std::vector<LoggedTransaction> kNone;
+  const auto log = logs_.find({node, partition});
+  return log == logs_.end() ? kNone : log->second.ended;
 }
 
 std::vector<OpenTransactions::Place> OpenTransactions::open_at_leaders() const {

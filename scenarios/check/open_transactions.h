@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,9 @@ struct LoggedTransaction {
   Offset end_offset = -1;  // -1: it is open
   int64_t since_ns = 0;
   EventId begun = 0;
+  // LogTransaction::kCommitted or kAborted. Empty if it is open, or if the process ended before it
+  // reported the marker.
+  std::string_view outcome{};
 };
 
 class OpenTransactions {
@@ -38,6 +42,9 @@ class OpenTransactions {
   bool leads(int32_t node, const TopicPartition& partition) const;
   const std::vector<LoggedTransaction>& open_at(int32_t node,
                                                 const TopicPartition& partition) const;
+  // Returns the transactions that have ended, in the order of their markers.
+  const std::vector<LoggedTransaction>& ended_at(int32_t node,
+                                                 const TopicPartition& partition) const;
   struct Place {
     TopicPartition partition;
     LoggedTransaction transaction;

@@ -11,6 +11,7 @@
 #include "broker/env/env.h"
 #include "broker/history/markers.h"
 #include "broker/history/records.h"
+#include "broker/history/states.h"
 #include "broker/metadata/topic_name.h"
 #include "broker/server/cluster_node.h"
 #include "broker/server/decode_request.h"
@@ -222,7 +223,8 @@ FetchAnswer answer_of(BrokerContext& broker, const PartitionToRead& input, Offse
 }
 
 // Adds the aborted transactions, whose records a read_committed consumer must skip.
-Task<Result<void>> add_aborted(log::Log* log, Offset from, Offset to, FetchAnswer* answer) {
+Task<Result<void>> add_aborted(Probe* probe, log::Log* log, Offset from, Offset to,
+                               FetchAnswer* answer) {
   CO_TRY_ASSIGN(const auto aborted, co_await log->find_aborted(from, to));
   // Retention has deleted the records in the meantime, and with them the list of their
   // transactions.
@@ -230,6 +232,12 @@ Task<Result<void>> add_aborted(log::Log* log, Offset from, Offset to, FetchAnswe
     co_return fail(ErrorCode::kOutOfRange, "the records were deleted in the meantime");
   for (const log::AbortedTransaction& each : aborted)
     answer->aborted_transactions->push_back({each.producer_id, each.first_offset});
+  if (!probe->wants_details()) co_return Result<void>{};
+  const TopicPartition& id = log->partition();
+  history::AbortedListed listed{id.topic, id.partition, from, to, {}};
+  for (const auto& each : *answer->aborted_transactions)
+    listed.aborted.push_back(each.first_offset);
+  emit(*probe, history::partition_entity(id.topic, id.partition), listed);
   co_return Result<void>{};
 }
 
@@ -306,8 +314,8 @@ Task<Attempt> read_all(BrokerContext& broker, Job job) {
       const bool is_careful =
           answer->error_code == KafkaError::kNone && answer->aborted_transactions && *result;
       if (is_careful && (*result)->next_offset > request.offset) {
-        const Result<void> added =
-            co_await add_aborted(partition->log, request.offset, (*result)->next_offset, &*answer);
+        const Result<void> added = co_await add_aborted(
+            &broker.env.probe, partition->log, request.offset, (*result)->next_offset, &*answer);
         if (!added) answer = refuse(broker, input, to_kafka_error(broker, added.error()));
       }
     }

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// Goal: each rule about a single step reports the wrong step and accepts the right one. Method:
+// made-up events, without the damage that would follow.
+#include <gtest/gtest.h>
+
+#include "broker/history/states.h"
+#include "tests/scenarios/check/story.h"
+
+namespace faultline::check {
+namespace {
+
+using namespace history;
+
+constexpr const char* kMetadata = "__cluster_metadata";
+
+CheckSuite::Options cluster() {
+  return {.scope = CheckSuite::Scope::kCluster, .faults_expected = false, .cluster_nodes = 3};
+}
+
+// Returns what was observed where the rule is broken, or an empty string.
+std::string breach(Story& story, std::string_view rule) {
+  for (const PropertyResult& result : story.end().properties)
+    for (const Finding& finding : result.findings)
+      if (finding.rule == rule) return finding.observed;
+  return {};
+}
+
+// Producer 7 has written sequences 0 to 3 at offsets 0 to 3, and from 2 on in a transaction. The
+// log is then truncated to 3, and reports its state as `change` leaves it.
+std::string rebuilt(auto change) {
+  Story story;
+  story.open();
+  for (int32_t i = 0; i < 4; ++i) {
+    story.tell(1, LogAppended{"orders", 0, story.batch(i), 100 * i, 100, 7, i});
+    if (i == 2) story.tell(1, LogTransaction{"orders", 0, 7, 0, 2, -1, "begun"});
+  }
+  story.tell(1, LogTruncated{"orders", 0, 3, "truncation"});
+  LogRebuilt state{"orders", 0, 0, 3, 0, 86'400'000, {{7, 2, 2}}, {2}};
+  change(state);
+  story.tell(1, state);
+  return breach(story, "rebuilt-state-matches-log");
+}
+
+TEST(Steps, a_rebuilt_log_knows_its_producers_transactions_and_epochs) {
+  EXPECT_EQ(rebuilt([](LogRebuilt&) {}), "");
+  const auto has = [](const std::string& text, const char* part) { return text.contains(part); };
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.producers = {{7, 3, 3}}; }), "still remembers");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.producers = {{7, 1, 1}}; }), "has forgotten");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.producers = {}; }), "has forgotten the batch");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.producers = {{7, 2, 1}}; }), "sequence 1, not 2");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.open_transactions = {}; }), "is open since");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.open_transactions = {2, 3}; }), "from offset 3");
+  EXPECT_PRED2(has, rebuilt([](LogRebuilt& s) { s.last_epoch_start = 3; }), "leader epoch");
+}
+
+TEST(Steps, a_rebuilt_log_may_lack_a_producer_that_has_expired) {
+  EXPECT_EQ(rebuilt([](LogRebuilt& state) {
+              state.producers = {};
+              state.producer_expiration_ms = 1;
+            }),
+            "");
+}
+
+// A transaction at offsets 5 to 9 ends with `outcome`. A fetch returns offsets 7 and 8.
+bool is_list_wrong(const char* outcome, std::vector<Offset> aborted) {
+  Story story;
+  story.tell(1, LogTransaction{"orders", 0, 7, 0, 5, -1, "begun"});
+  story.tell(1, LogTransaction{"orders", 0, 7, 0, 5, 10, outcome});
+  story.tell(1, AbortedListed{"orders", 0, 7, 9, std::move(aborted)});
+  story.tell(1, AbortedListed{"orders", 0, 10, 12, {}});
+  return !breach(story, "aborted-transactions-listed").empty();
+}
+
+TEST(Steps, a_fetch_lists_aborted_transactions_and_no_others) {
+  EXPECT_FALSE(is_list_wrong("aborted", {5}));
+  EXPECT_FALSE(is_list_wrong("committed", {}));
+  EXPECT_TRUE(is_list_wrong("aborted", {}));
+  EXPECT_TRUE(is_list_wrong("committed", {5}));
+}
+
+TEST(Steps, a_follower_does_not_commit_before_its_leader) {
+  for (const Offset followers : {2, 3}) {
+    Story story(cluster());
+    story.tell(1, WatermarkMoved{"orders", 0, 0, 2, {1, 2}, 2});
+    story.tell(2, WatermarkMoved{"orders", 0, 0, followers, {}, 2});
+    EXPECT_EQ(breach(story, "leader-commits-first").empty(), followers == 2);
+  }
+}
+
+// Node 1 leads the controllers from offset 4 on, and has flushed 6 records.
+bool is_commit_wrong(Offset followers_end, Offset committed, std::string_view rule) {
+  Story story(cluster());
+  story.tell(1, LeaderBegan{kMetadata, 0, 2, 4});
+  story.tell(1, LogFlushed{kMetadata, 0, 6});
+  story.tell(2, LogFlushed{kMetadata, 0, followers_end});
+  story.tell(1, WatermarkMoved{kMetadata, 0, 2, committed, {1}, 2});
+  return !breach(story, rule).empty();
+}
+
+TEST(Steps, controllers_commit_what_a_majority_has_of_their_own_epoch) {
+  EXPECT_FALSE(is_commit_wrong(5, 5, "majority-has-committed"));
+  EXPECT_TRUE(is_commit_wrong(5, 6, "majority-has-committed"));
+  EXPECT_FALSE(is_commit_wrong(5, 5, "own-epoch-committed-first"));
+  EXPECT_TRUE(is_commit_wrong(4, 4, "own-epoch-committed-first"));
+}
+
+// The partition has no leader, and only node 2 is eligible.
+bool is_election_wrong(const PartitionDecided& next, std::string_view rule) {
+  Story story(cluster());
+  story.tell(1, PartitionDecided{"orders", 0, -1, 4, 9, {}, {2}, false});
+  story.tell(1, next);
+  return !breach(story, rule).empty();
+}
+
+TEST(Steps, an_election_chooses_an_eligible_replica_in_a_new_epoch) {
+  EXPECT_FALSE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {}, false}, "leader-was-eligible"));
+  EXPECT_FALSE(is_election_wrong({"orders", 0, 3, 5, 10, {3}, {}, true}, "leader-was-eligible"));
+  EXPECT_TRUE(is_election_wrong({"orders", 0, 3, 5, 10, {3}, {}, false}, "leader-was-eligible"));
+  EXPECT_FALSE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {}, false}, "new-leader-new-epoch"));
+  EXPECT_TRUE(is_election_wrong({"orders", 0, 2, 4, 10, {2}, {}, false}, "new-leader-new-epoch"));
+}
+
+// The log of the voter ends at offset 8 in epoch 2.
+bool is_vote_wrong(int32_t last_epoch, Offset end) {
+  Story story(cluster());
+  story.tell(1, ControllerState{.role = "candidate",
+                                .epoch = 4,
+                                .voted_for = 1,
+                                .end_offset = end,
+                                .epochs = {{last_epoch, 0}}});
+  story.tell(
+      2,
+      ControllerState{
+          .role = "unattached", .epoch = 4, .voted_for = 1, .end_offset = 8, .epochs = {{2, 0}}});
+  return !breach(story, "vote-for-complete-log").empty();
+}
+
+TEST(Steps, a_vote_compares_logs_by_epoch_and_then_by_length) {
+  EXPECT_FALSE(is_vote_wrong(2, 8));
+  EXPECT_FALSE(is_vote_wrong(3, 5));
+  EXPECT_TRUE(is_vote_wrong(2, 7));
+  EXPECT_TRUE(is_vote_wrong(1, 20));
+}
+
+TEST(Steps, a_group_rebalances_when_a_member_leaves) {
+  for (const char* phase : {"PreparingRebalance", "Stable"}) {
+    Story story;
+    story.tell(1, GroupDecided{"vans", {"Stable", 3, 2}, {phase, 3, 1}});
+    EXPECT_EQ(breach(story, "changed-group-rebalances").empty(), phase != GroupDecided::kStable);
+  }
+}
+
+TEST(Steps, an_abort_after_the_timeout_starts_a_new_epoch) {
+  for (const int32_t epoch : {2, 1}) {
+    Story story;
+    story.tell(2, TransactionBegun{"till"});
+    story.tell(1, TransactionDecided{"till", 7, 1, "Ongoing", 1000, "writing"});
+    story.tell(1, TransactionDecided{"till", 7, 1, "Ongoing", 1000, "stored"});
+    story.time_ns += 2'000'000'000;
+    story.tell(1, TransactionDecided{"till", 7, epoch, "PrepareAbort", 1000, "writing"});
+    EXPECT_EQ(breach(story, "forced-abort-fences").empty(), epoch == 2);
+  }
+}
+
+}  // namespace
+}  // namespace faultline::check
