@@ -81,7 +81,7 @@ void add_difference(const sim::RunFile& run, uint64_t runs_max,
                    : !search::violates(result.report, told.property_id);
   };
   told.difference =
-      why::find_difference(run, *scenario, told.finding.subject, shown->index, search);
+      why::find_difference(run, *scenario, {told.finding, told.violations, shown->index}, search);
 }
 
 // Simulates other futures from several moments of the run, to see when the failure became likely.

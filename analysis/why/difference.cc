@@ -17,7 +17,8 @@ std::vector<Decision> all_decisions(const sim::RunFile& run, const check::Subjec
 }  // namespace
 
 Difference find_difference(const sim::RunFile& run, const scenarios::Scenario& scenario,
-                           const check::Subject& subject, uint64_t last, NearestSearch search) {
+                           const Failure& failure, NearestSearch search) {
+  const check::Subject& subject = failure.finding.subject;
   std::set<std::string> of_others;
   search.on_held = [&](const sim::RunFile& held) {
     for (const Decision& decision : all_decisions(held, subject)) of_others.insert(decision.kind);
@@ -26,16 +27,15 @@ Difference find_difference(const sim::RunFile& run, const scenarios::Scenario& s
   Difference difference{.runs = found.runs};
   if (found.nearest) difference.change = found.nearest->change;
   const RunEvents events(run);
-  const std::vector<Decision> own = decisions_of(events, subject, last);
-  auto decisive = std::ranges::find_if(own, &Decision::is_wrong);
-  if (decisive == own.end() && found.nearest)
-    decisive = std::ranges::find_if(
-        own, [&](const Decision& each) { return !of_others.contains(each.kind); });
+  difference.decision = find_culprit(events, failure);
+  if (difference.decision || !found.nearest) return difference;
+  const std::vector<Decision> own = decisions_of(events, subject, failure.last);
+  const auto decisive = std::ranges::find_if(
+      own, [&](const Decision& each) { return !of_others.contains(each.kind); });
   if (decisive != own.end()) {
     difference.decision = *decisive;
     return difference;
   }
-  if (!found.nearest) return difference;
   for (Decision& other : all_decisions(found.nearest->run, subject)) {
     if (other.time_ns > search.until.ns) break;
     if (std::ranges::find(own, other.kind, &Decision::kind) != own.end()) continue;

@@ -7,9 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "analysis/why/decisions.h"
+#include "analysis/why/culprit/culprit.h"
 #include "analysis/why/nearest_run.h"
-#include "scenarios/check/finding.h"
 #include "sim/trace/run_file.h"
 
 namespace faultline::why {
@@ -23,10 +22,10 @@ struct Difference {
   uint64_t runs = 0;  // simulated for the comparison
 };
 
-// Compares the decisions about the subject up to the event `last`, which shows the failure. A wrong
-// decision counts even if runs that hold have it, too: there, chance prevented the consequence.
+// Compares the decisions about the subject of the failure up to the event that shows it. A culprit
+// counts even if runs that hold have it, too: there, chance prevented the consequence.
 // Replaces `search.on_held`.
 Difference find_difference(const sim::RunFile& run, const scenarios::Scenario& scenario,
-                           const check::Subject& subject, uint64_t last, NearestSearch search);
+                           const Failure& failure, NearestSearch search);
 
 }  // namespace faultline::why

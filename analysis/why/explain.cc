@@ -216,6 +216,9 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
   uint64_t all = 0;
   for (const check::PropertyResult& property : report.properties)
     all += told.finding.kind == Finding::Kind::kViolation ? property.violations : 0;
+  for (const check::PropertyResult& property : report.properties)
+    for (const Finding& finding : property.findings)
+      if (finding.kind == Finding::Kind::kViolation) told.violations.push_back(finding);
   told.others = all > 0 ? all - 1 : 0;
   tell_chain(run, options, told);
   return told;

@@ -57,9 +57,10 @@ struct Explanation {
   std::string property_id;
   std::string property_name;
   std::string property_meaning;
-  uint64_t others = 0;                 // number of other findings of this kind
-  std::vector<std::string> rules_off;  // "name: what it is for"
-  std::vector<ChainStep> steps;        // in order
+  uint64_t others = 0;                     // number of other findings of this kind
+  std::vector<check::Finding> violations;  // the first few of each property
+  std::vector<std::string> rules_off;      // "name: what it is for"
+  std::vector<ChainStep> steps;            // in order
   std::string disk_title;
   std::vector<DiskLine> disk;
   std::vector<std::string> replicas;  // one line each if there are several; see replica_view.h

@@ -32,14 +32,22 @@ std::string cut(std::string line, size_t columns) {
   return line + "\n";
 }
 
+// The chain only guesses which of its steps decides. A culprit replaces that guess.
+bool decides(const Explanation& told, const ChainStep& step) {
+  if (!told.difference || !told.difference->decision) return step.is_decision;
+  const Decision& decision = *told.difference->decision;
+  if (!decision.is_wrong) return step.is_decision;
+  return step.index == decision.index && !decision.is_omission && !step.is_symptom;
+}
+
 std::string steps_text(const Explanation& told, const TextOptions& options) {
   size_t who = 0;
   for (const ChainStep& step : told.steps) who = std::max(who, step.who.size());
   std::string text;
   for (const ChainStep& step : told.steps) {
-    const std::string_view mark = step.is_decision  ? "  <- decides"
-                                  : step.is_symptom ? "  <- shows"
-                                                    : "";
+    const std::string_view mark = decides(told, step) ? "  <- decides"
+                                  : step.is_symptom   ? "  <- shows"
+                                                      : "";
     std::string line =
         fmt::format("  {:>10}  {:<{}}  ", time_text(told, step.time_ns), step.who, who);
     const size_t room = options.columns - std::min(options.columns, line.size() + mark.size());
@@ -108,12 +116,17 @@ std::string chances_text(const Explanation& told, const TextOptions& options) {
       options.columns);
 }
 
-// Breaks a text at a space into at most two lines, the second indented like the first.
-std::string two_lines(std::string_view label, const std::string& text, size_t columns) {
-  std::string first = fmt::format("  {:<9} {}", label, text);
-  if (first.size() <= columns) return first + "\n";
-  const size_t end = first.rfind(' ', columns);
-  return first.substr(0, end) + "\n" + cut("            " + first.substr(end + 1), columns);
+// Breaks a text at spaces into at most three lines, which are indented alike.
+std::string labelled(std::string_view label, const std::string& text, size_t columns) {
+  constexpr int kLinesMax = 3;
+  std::string lines;
+  std::string rest = fmt::format("  {:<9} {}", label, text);
+  for (int line = 1; line < kLinesMax && rest.size() > columns; ++line) {
+    const size_t end = rest.rfind(' ', columns);
+    lines += rest.substr(0, end) + "\n";
+    rest = "            " + rest.substr(end + 1);
+  }
+  return lines + cut(std::move(rest), columns);
 }
 
 // Names the decision that made the difference, and the run that was compared.
@@ -123,20 +136,23 @@ std::string difference_text(const Explanation& told, const TextOptions& options)
   std::string text;
   if (difference.decision) {
     const Decision& decision = *difference.decision;
-    const std::string what =
-        fmt::format("at {}, {} {}", time_text(told, decision.time_ns), decision.who, decision.what);
-    text += two_lines(difference.is_missing ? "missing" : "decision",
-                      difference.is_missing ? what + ", but only in runs that hold" : what,
-                      options.columns);
+    const std::string what = fmt::format(
+        "{} {}, {}{}", decision.is_omission ? "since" : "at", time_text(told, decision.time_ns),
+        decision.is_finding ? "" : decision.who + " ", decision.what);
+    const std::string_view label = difference.is_missing || decision.is_omission ? "missing"
+                                   : decision.is_wrong                           ? "decision"
+                                                                                 : "differs";
+    text += labelled(label, difference.is_missing ? what + ", but only in runs that hold" : what,
+                     options.columns);
   }
   if (difference.runs == 0) return text;
   const std::string runs =
       fmt::format("with {} similar run{}", difference.runs, difference.runs == 1 ? "" : "s");
-  return text + two_lines("compared",
-                          difference.change.empty()
-                              ? runs + ", which fail, too"
-                              : runs + "; in the nearest one that holds, " + difference.change,
-                          options.columns);
+  return text + labelled("compared",
+                         difference.change.empty()
+                             ? runs + ", which fail, too"
+                             : runs + "; in the nearest one that holds, " + difference.change,
+                         options.columns);
 }
 
 std::string chances_json(const Explanation& told) {
@@ -160,20 +176,20 @@ std::string difference_json(const Explanation& told) {
   append_pair(json, "change", difference.change);
   if (!difference.decision) return json + '}';
   const Decision& decision = *difference.decision;
-  json += fmt::format(R"(}},"decision":{{"time_ns":{},"missing":{},)", decision.time_ns,
-                      difference.is_missing);
+  json += fmt::format(R"(}},"decision":{{"time_ns":{},"wrong":{},"missing":{},)", decision.time_ns,
+                      decision.is_wrong, difference.is_missing || decision.is_omission);
   append_pair(json, "who", decision.who);
   json += ',';
   append_pair(json, "what", decision.what);
   return json + '}';
 }
 
-std::string step_json(const ChainStep& step) {
+std::string step_json(const Explanation& told, const ChainStep& step) {
   std::string json = fmt::format(R"({{"event":{},"time_ns":{},)", step.index, step.time_ns);
   append_pair(json, "who", step.who);
   json += ',';
   append_pair(json, "what", step.what);
-  return json + fmt::format(R"(,"decides":{},"shows":{}}})", step.is_decision, step.is_symptom);
+  return json + fmt::format(R"(,"decides":{},"shows":{}}})", decides(told, step), step.is_symptom);
 }
 
 }  // namespace
@@ -247,7 +263,7 @@ std::string why_json(const Explanation& told) {
   }
   json += R"(,"steps":[)";
   for (size_t i = 0; i < told.steps.size(); ++i)
-    json += (i == 0 ? "" : ",") + step_json(told.steps[i]);
+    json += (i == 0 ? "" : ",") + step_json(told, told.steps[i]);
   json += R"(],"disk":[)";
   for (size_t i = 0; i < told.disk.size(); ++i) {
     json += i == 0 ? "{" : ",{";

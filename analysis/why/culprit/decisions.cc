@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "analysis/why/decisions.h"
+#include "analysis/why/culprit/decisions.h"
 
 #include <algorithm>
 #include <map>
@@ -9,11 +9,11 @@
 
 #include <fmt/format.h>
 
+#include "analysis/why/culprit/reader.h"
 #include "broker/history/commits.h"
 #include "broker/history/groups.h"
 #include "broker/history/machines.h"
 #include "broker/history/markers.h"
-#include "scenarios/check/event_bus.h"
 #include "scenarios/check/replica_history.h"
 
 namespace faultline::why {
@@ -28,18 +28,10 @@ struct Known {
   bool is_compacted = false;  // each replica compacts by itself, so their batches may differ
 };
 
-class DecisionReader {
+class DecisionReader : public Reader {
  public:
   DecisionReader(const RunEvents& events, const check::Subject& subject)
-      : events_(events), subject_(subject) {}
-
-  void read(uint64_t index) {
-    index_ = index;
-    check::deliver(
-        events_.at(index), [this](const auto& event)
-          requires requires { on(event); }
-        { on(event); });
-  }
+      : Reader(events), subject_(subject) {}
 
   std::vector<Decision> take() {
     std::ranges::sort(decisions_, {}, &Decision::index);
@@ -57,8 +49,8 @@ class DecisionReader {
     if (known->is_compacted || parted >= event.batch.base_offset) return;
     if (copies.parting_of(node(), leader) > parted)
       add({.who = name(),
-           .what = fmt::format("copies offset {} of {} from {}, although their logs differ from "
-                               "offset {} on",
+           .what = fmt::format("copies offset {} of {} from {} without truncating its own log to "
+                               "offset {}, where their logs part",
                                event.batch.base_offset, name_of(event), name(leader), parted),
            .kind = "copies behind a difference",
            .is_wrong = true});
@@ -93,6 +85,8 @@ class DecisionReader {
   void on(const WatermarkMoved& event) {
     Known* const known = find(event);
     if (known == nullptr || event.in_sync.empty()) return;  // a follower decides nothing
+    // The metadata log has no in-sync set, and checkers judge its commits.
+    if (event.topic.starts_with("__cluster")) return known->copies.commit(node(), event.offset);
     const PartitionDecided& decided = known->copies.decided;
     const bool is_current = event.epoch == decided.epoch;
     const std::string lacking =
@@ -320,19 +314,10 @@ class DecisionReader {
   }
 
  private:
-  int32_t node() const { return events_.header(index_).node; }
-  std::string name() const { return name(node()); }
-  std::string name(int32_t node) const { return events_.node_name(node); }
   std::string names(const std::vector<int32_t>& nodes) const {
     std::string text;
     for (const int32_t each : nodes) text += (text.empty() ? "" : ", ") + name(each);
     return text.empty() ? "none" : text;
-  }
-  static std::string name_of(const auto& event) {
-    return TopicPartition{event.topic, event.partition}.to_string();
-  }
-  static bool contains(const std::vector<int32_t>& nodes, int32_t node) {
-    return std::ranges::find(nodes, node) != nodes.end();
   }
 
   // Returns null if the event is about another partition than the subject.
@@ -373,9 +358,7 @@ class DecisionReader {
     decisions_.push_back(std::move(decision));
   }
 
-  const RunEvents& events_;
   const check::Subject& subject_;
-  uint64_t index_ = 0;
   std::map<TopicPartition, Known> known_;
   std::map<std::pair<int32_t, int32_t>, int32_t> votes_;  // by node and epoch
   std::map<ProducerId, std::string_view> ends_;           // of transactions, as decided
@@ -391,7 +374,8 @@ class DecisionReader {
 std::vector<Decision> decisions_of(const RunEvents& events, const check::Subject& subject,
                                    uint64_t last) {
   DecisionReader reader(events, subject);
-  for (uint64_t index = 0; index <= last && index < events.size(); ++index) reader.read(index);
+  for (uint64_t index = 0; index <= last && index < events.size(); ++index)
+    reader.read(reader, index);
   return reader.take();
 }
 

@@ -19,7 +19,9 @@ struct Decision {
   std::string what;  // "acks offset 786 of orders-0"
   // Has neither offsets nor times, so that it is equal for the same decision in similar runs.
   std::string kind;
-  bool is_wrong = false;  // Kafka never decides this, whatever the faults are
+  bool is_wrong = false;     // Kafka never decides this, whatever the faults are
+  bool is_finding = false;   // `what` is a checker's finding about the step, not an action of `who`
+  bool is_omission = false;  // `who` has owed this step since the event
 };
 
 // Returns the first decision of each kind about the partition or group of `subject`, in the order

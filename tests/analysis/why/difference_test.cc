@@ -28,23 +28,27 @@ scenarios::Scenario scenario_in(const std::string& file) {
   return std::move(outcome.scenario);
 }
 
-Explanation compared(const scenarios::Scenario& scenario, uint64_t runs_max) {
+// Without the violations of the run, no culprit is searched outside the decisions of the subject.
+Explanation compared(const scenarios::Scenario& scenario, uint64_t runs_max,
+                     bool with_violations = true) {
   const sim::RunFile run = record_run(scenario, {.seed = scenario.seed});
   Result<Explanation> told = explain(run, {});
   EXPECT_TRUE(told && told->has_finding);
+  if (!with_violations) told->violations.clear();
   NearestSearch search{.until = Instant{told->finding.detected_ns},
                        .runs_max = runs_max,
                        .holds = [&](const scenarios::RunResult& result) {
                          return result.report.verdict != check::Verdict::kViolated;
                        }};
-  told->difference =
-      find_difference(run, scenario, told->finding.subject, run.events.end_index(), search);
+  told->difference = find_difference(
+      run, scenario, {told->finding, told->violations, run.events.end_index()}, search);
   return *told;
 }
 
 TEST(Difference, names_the_wrong_decision) {
   for (const auto& [bug, decision] :
-       {std::pair("b01", "truncates"), std::pair("b07-behind", "to the in-sync replicas of")}) {
+       {std::pair("b01", "truncates"), std::pair("b07-behind", "to the in-sync replicas of"),
+        std::pair("b36", "eligible to lead")}) {
     const Explanation told = compared(scenario_in("museum/" + std::string(bug) + "-found.json"), 0);
     ASSERT_TRUE(told.difference->decision) << bug << why_text(told, {});
     EXPECT_TRUE(told.difference->decision->is_wrong);
@@ -57,7 +61,7 @@ TEST(Difference, finds_a_similar_run_that_holds) {
   const Explanation by_timing = compared(scenario_in("museum/b01-found.json"), 15);
   EXPECT_TRUE(by_timing.difference->change.starts_with("the timing differs from "))
       << why_text(by_timing, {});
-  const Explanation by_fault = compared(scenario_in("museum/b36-found.json"), 20);
+  const Explanation by_fault = compared(scenario_in("museum/b36-found.json"), 20, false);
   EXPECT_NE(by_fault.difference->change.find("ms later"), std::string::npos)
       << why_text(by_fault, {});
   // An election is not wrong by itself, but no run that holds elects this broker.
@@ -76,13 +80,16 @@ TEST(Difference, each_comparison_has_the_same_result_and_a_limit) {
 }
 
 TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
-  for (const char* file : {"cluster-3.json", "group.json", "exactly-once.json"}) {
+  for (const char* file : {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json"}) {
     const scenarios::Scenario scenario = scenario_in(file);
     for (uint64_t seed = 1; seed <= 2; ++seed) {
       const sim::RunFile run = record_run(scenario, {.seed = seed});
       const RunEvents events(run);
       for (const Decision& decision : decisions_of(events, {}, events.size()))
         EXPECT_FALSE(decision.is_wrong) << file << " " << seed << ": " << decision.what;
+      const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}}};
+      const auto culprit = find_culprit(events, {made_up, {made_up}, events.size() - 1});
+      EXPECT_FALSE(culprit) << file << " " << seed << ": " << culprit->what;
     }
   }
 }
