@@ -33,8 +33,9 @@ HOME = ROOT / "build" / "mutants" / "everywhere"
 FOLDERS = ("broker/client", "broker/controller/core", "broker/coordinator", "broker/groups/core", "broker/log", "broker/producer",
            "broker/quorum/core", "broker/replication/core", "broker/server", "broker/server/handlers", "broker/streams/core",
            "broker/transactions/core")
-# Run in turn, a few seeds of each, until the time is up.
-SCENARIOS = ("swarm-everything", "cluster-swarm", "gray-network", "long-outage", "swarm", "exactly-once", "cluster-changes",
+# Run in turn, a few seeds of each, until the time is up. The broad ones reach the most code per second, and get every other turn.
+BROAD = ("swarm-everything", "failover-storm")
+SCENARIOS = ("cluster-swarm", "gray-network", "long-outage", "swarm", "exactly-once", "cluster-changes",
              "groups-rolling", "group", "zombies", "compaction-under-fire", "controllers-apart", "housekeeping", "rolling-restart",
              "streams/clicks-per-page", "work-queue", "poison-records", "dead-disk")
 SEEDS_IN_TURN = 2
@@ -81,8 +82,9 @@ class JoinedPlanter(plant.Planter):  # type: ignore[misc]  # plant.py has no typ
 
 def turns() -> Iterator[tuple[str, int]]:
     """Yields (scenario, first seed) endlessly."""
-    there = [name for name in SCENARIOS if (ROOT / "scenarios" / f"{name}.json").exists()]
-    return ((name, first) for first in itertools.count(1, SEEDS_IN_TURN) for name in there)
+    seeds = {name: itertools.count(1, SEEDS_IN_TURN) for name in BROAD + SCENARIOS}
+    names = itertools.chain.from_iterable(zip(itertools.cycle(BROAD), itertools.cycle(SCENARIOS)))
+    return ((name, next(seeds[name])) for name in names)
 
 
 def failures_in(outcomes: list[dict[str, Any]]) -> dict[int, str]:

@@ -23,7 +23,7 @@ import everywhere
 import mutate
 import watched
 
-WHY_LINES = 20  # the verdict, and the events up to the decisive one
+WHY_LINES = 24  # the verdict, the events and the decision
 WHY_SECONDS = 120
 
 

@@ -49,11 +49,12 @@ INSTANTIATE_TEST_SUITE_P(
                     "rolling-restart", "rolling-upgrade", "dead-disk", "controllers-apart", "group",
                     "groups-rolling", "log-collection", "metrics-alerts", "click-stream",
                     "change-capture", "compaction-under-fire", "housekeeping", "compaction",
-                    "playground", "swarm", "swarm-in-budget", "swarm-everything", "exactly-once",
-                    "zombies", "order-pipeline", "certificate-expired", "password-rotation",
-                    "acl-removed", "reconnect-storm", "work-queue", "poison-records",
-                    "streams/errors-from-logs", "streams/alerts", "streams/clicks-per-page",
-                    "streams/recommendations", "streams/active-customers", "streams/work-queue"),
+                    "playground", "swarm", "swarm-in-budget", "swarm-everything", "failover-storm",
+                    "exactly-once", "zombies", "order-pipeline", "certificate-expired",
+                    "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
+                    "poison-records", "streams/errors-from-logs", "streams/alerts",
+                    "streams/clicks-per-page", "streams/recommendations",
+                    "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
       std::string name = info.param;
       std::replace(name.begin(), name.end(), '-', '_');
@@ -69,8 +70,8 @@ INSTANTIATE_TEST_SUITE_P(
 // were compacted and then lost. For logs: retention at the very end. For queues: a verdict that was
 // stored but never confirmed, because its leader lost the partition, and an assignment whose
 // response was lost. For transactions: a marker that was lost in a compacted topic, and decisions
-// that were never stored. For consumers: a fetch after the end, and a commit from before the
-// partitions were lost.
+// that were never stored. For consumers: a fetch after the end, a commit from before the
+// partitions were lost, and a Metadata request to a broker that is cut off.
 TEST(ShippedSeeds, that_once_failed_end_as_expected) {
   const std::pair<const char*, std::vector<int>> kSeeds[] = {
       {"swarm-everything",
@@ -85,6 +86,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"click-stream", {2748, 2877}},
       {"log-collection", {1024, 1121, 1274}},
       {"work-queue", {2, 43}},
+      {"zombies", {12250063}},
   };
   for (const auto& [scenario, seeds] : kSeeds) {
     for (const int seed : seeds) {
