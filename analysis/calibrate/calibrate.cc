@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "broker/base/assert.h"
 
@@ -27,6 +28,7 @@ constexpr double kLeastShare = 0.02;              // of a cost, left after subtr
 constexpr Duration kCountFor = milliseconds(30);  // length of the runs that count work
 // Its bytes must cost much more than its request, or their price is lost in the noise.
 constexpr int64_t kLargeBatchBytes = 131'072;
+constexpr int64_t kLargeFetchBytes = 524'288;  // sending a byte is cheaper than appending it
 constexpr int kRecordTurns = 4;
 constexpr Duration kProduceFor = milliseconds(200);
 constexpr uint32_t kTypical = 900'000;    // the quantile that shows how disturbed a load was
@@ -54,13 +56,20 @@ struct Side {
   CpuCosts fixed;  // prices that apply anyway
   double (*measured)(const Outcome&);
   Duration (*simulated)(const Outcome&);
+  // Other activity on the machine only adds to elapsed time, so the lowest of its measurements
+  // counts. Processor time varies in both directions, so its median does.
+  bool takes_median = false;
+  // Kafka builds the long response to ApiVersions each time, which costs more than a small append.
+  bool skips_api_versions = false;
 };
 
-Side broker_side() {
+Side broker_side(bool has_processor_time) {
   Side side{.fitted = kOfBroker,
             .fixed = nothing(),
             .measured = [](const Outcome& outcome) { return outcome.cost_ns(); },
-            .simulated = [](const Outcome& outcome) { return *outcome.broker_cpu; }};
+            .simulated = [](const Outcome& outcome) { return *outcome.broker_cpu; },
+            .takes_median = has_processor_time,
+            .skips_api_versions = true};
   side.fixed.resume = CpuCosts{}.resume;
   return side;
 }
@@ -84,21 +93,28 @@ Result<std::vector<double>> busy_ns(const Side& side, const CpuCosts& costs,
   return busy;
 }
 
+// Combines the measurements of a load that was run several times.
+double cost_of(const Side& side, const std::string& load, std::span<const Load> all,
+               std::span<const Outcome> outcomes) {
+  std::vector<double> costs;
+  for (size_t i = 0; i < all.size(); ++i)
+    if (all[i].name == load) costs.push_back(side.measured(outcomes[i]));
+  std::ranges::sort(costs);
+  return costs[side.takes_median ? costs.size() / 2 : 0];
+}
+
 Result<CpuCosts> fit_costs(const Side& side, std::span<const Load> all,
                            std::span<const Outcome> outcomes, uint64_t seed) {
   std::vector<Load> loads;
   std::vector<Equation> equations;
   for (size_t i = 0; i < all.size(); ++i) {
-    if (!is_busy(all[i])) continue;
-    const auto seen = std::ranges::find(equations, all[i].name, &Equation::name);
-    if (seen != equations.end()) {
-      seen->cost_ns = std::min(seen->cost_ns, side.measured(outcomes[i]));
+    if (!is_busy(all[i]) || std::ranges::count(equations, all[i].name, &Equation::name) > 0)
       continue;
-    }
+    if (side.skips_api_versions && all[i].kind == LoadKind::kApiVersions) continue;
     loads.push_back(all[i]);
     // A simulated broker keeps its log in memory.
     loads.back().length = all[i].record_bytes < kLargeBatchBytes ? kCountFor : kCountFor / 8;
-    const double cost = side.measured(outcomes[i]);
+    const double cost = cost_of(side, all[i].name, all, outcomes);
     equations.push_back({.name = all[i].name, .amounts = {}, .cost_ns = cost});
   }
   TRY_ASSIGN(const std::vector<double> fixed, busy_ns(side, side.fixed, loads, seed));
@@ -157,30 +173,30 @@ Result<scenarios::Latency> fit_table(const Profile& profile, scenarios::Latency 
 
 std::vector<Load> calibration_loads(Duration total) {
   const auto share = [&](int64_t percent) { return total * percent / 100; };
-  const Duration large = std::min(share(3), seconds(1));  // they fill the disk
+  const Duration large = std::min(share(2), seconds(1));  // they fill the disk
   const int busy = kBusyConnections;
   using enum LoadKind;
   std::vector<Load> loads = {
       {.name = "warm up: produce", .kind = kProduce, .connections = busy, .length = share(12)},
       {.name = "warm up: fetch", .kind = kFetch, .connections = busy, .length = share(5)},
-      {.name = "busy: requests", .kind = kApiVersions, .connections = busy, .length = share(3)},
-      {.name = "busy: small fetches", .kind = kFetch, .connections = busy, .length = share(3)},
+      {.name = "busy: requests", .kind = kApiVersions, .connections = busy, .length = share(2)},
+      {.name = "busy: small fetches", .kind = kFetch, .connections = busy, .length = share(2)},
       {.name = "busy: large fetches",
        .kind = kFetch,
        .connections = busy,
-       .record_bytes = 65'536,
-       .length = share(3)},
+       .record_bytes = kLargeFetchBytes,
+       .length = share(2)},
       {.name = "busy: wide fetches",
        .kind = kFetch,
        .connections = busy,
        .is_wide = true,
-       .length = share(3)},
+       .length = share(2)},
       {.name = "busy: wide batches",
        .kind = kProduce,
        .connections = busy,
        .is_wide = true,
-       .length = share(3)},
-      {.name = "busy: small batches", .kind = kProduce, .connections = busy, .length = share(3)},
+       .length = share(2)},
+      {.name = "busy: small batches", .kind = kProduce, .connections = busy, .length = share(2)},
       {.name = "busy: many records",
        .kind = kProduce,
        .connections = busy,
@@ -203,11 +219,11 @@ std::vector<Load> calibration_loads(Duration total) {
       {.name = "appends", .kind = kProduce, .rate = 1'000, .length = share(7)},
       {.name = "flushes", .kind = kProduce, .flushes = true, .rate = 100, .length = share(9)},
   };
-  // Other activity on the machine only adds to a cost. So these loads are run twice, and the lower
-  // cost counts.
+  // The speed of a machine varies, so these loads are run twice, and the busy ones a third time.
   const auto first = std::ranges::find_if(loads, is_busy);
   const std::vector<Load> again(first, loads.end());
   loads.insert(loads.end(), again.begin(), again.end());
+  std::ranges::copy_if(again, std::back_inserter(loads), is_busy);
   return loads;
 }
 
@@ -226,8 +242,10 @@ Result<Profile> fit_profile(std::span<const Load> loads, std::span<const Outcome
     if (best) return *best;
     return fail(ErrorCode::kInvalidArgument, std::string(name) + ": nothing was measured");
   };
+  const bool has_processor_time = !outcomes.empty() && outcomes.front().broker_cpu.has_value();
   progress("the price lists of broker and client");
-  TRY_ASSIGN(const CpuCosts costs, fit_costs(broker_side(), loads, outcomes, seed));
+  TRY_ASSIGN(const CpuCosts costs,
+             fit_costs(broker_side(has_processor_time), loads, outcomes, seed));
   TRY_ASSIGN(const CpuCosts client_costs, fit_costs(client_side(), loads, outcomes, seed));
   Profile profile = quick_profile(costs, client_costs);
   TRY_ASSIGN(const size_t producers, find("busy: producers"));

@@ -20,7 +20,7 @@ double Outcome::rate() const {
 
 double Outcome::cost_ns() const {
   if (operations == 0) return 0;
-  const Duration spent = broker_cpu ? std::min(*broker_cpu, elapsed) : elapsed;
+  const Duration spent = broker_cpu.value_or(elapsed);
   return static_cast<double>(spent.ns) / static_cast<double>(operations);
 }
 

@@ -45,8 +45,8 @@ struct Outcome {
   int64_t quantile_ns(uint32_t per_million) const;
   // Returns operations per second.
   double rate() const;
-  // Returns nanoseconds per operation: of elapsed time, or of the broker's processor time if that
-  // is less.
+  // Returns nanoseconds per operation: of the broker's processor time, in all its threads, or of
+  // elapsed time if that is unknown.
   double cost_ns() const;
   double client_cost_ns() const;
 };

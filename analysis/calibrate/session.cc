@@ -102,10 +102,14 @@ Task<Result<std::vector<Outcome>>> Session::play_all(std::vector<Load> loads) {
   std::vector<Outcome> outcomes;
   for (const Load& load : loads) {
     if (watcher_.begins) watcher_.begins(load);
+    // Not measured: a fetch load first writes its batches, which costs more than reading them.
+    Result<std::vector<Lane>> lanes;
+    if (load.kind != LoadKind::kProducers) lanes = co_await make_lanes(&load);
+    if (!lanes) co_return std::unexpected(lanes.error());
     const std::optional<Duration> before =
         watcher_.broker_cpu ? watcher_.broker_cpu() : std::nullopt;
     const Duration own = watcher_.client_cpu();
-    Result<Outcome> outcome = co_await play_one(&load);
+    Result<Outcome> outcome = co_await play_one(&load, &*lanes);
     if (!outcome) co_return std::unexpected(outcome.error());
     outcome->client_cpu = watcher_.client_cpu() - own;
     if (before) outcome->broker_cpu = watcher_.broker_cpu().value_or(*before) - *before;
@@ -115,13 +119,11 @@ Task<Result<std::vector<Outcome>>> Session::play_all(std::vector<Load> loads) {
   co_return outcomes;
 }
 
-Task<Result<Outcome>> Session::play_one(const Load* load) {
+Task<Result<Outcome>> Session::play_one(const Load* load, std::vector<Lane>* lanes) {
   if (load->kind == LoadKind::kProducers) {
     Result<Outcome> outcome = co_await play_producers(&env_, config_, topic_of(*load), load);
     co_return outcome;
   }
-  Result<std::vector<Lane>> lanes = co_await make_lanes(load);
-  if (!lanes) co_return std::unexpected(lanes.error());
   const Instant begin = env_.clock.now();
   Scope scope(env_.executor);
   for (Lane& lane : *lanes) {

@@ -54,7 +54,7 @@ class Session {
   Task<Result<void>> await_leaders(std::string topic);
   Task<Result<void>> remove_topics();
   Task<Result<std::vector<Outcome>>> play_all(std::vector<Load> loads);
-  Task<Result<Outcome>> play_one(const Load* load);
+  Task<Result<Outcome>> play_one(const Load* load, std::vector<Lane>* lanes);
   Task<Result<std::vector<Lane>>> make_lanes(const Load* load);
   Task<Result<void>> put_batch(Lane* lane);
   static void widen(std::vector<Lane>& lanes);

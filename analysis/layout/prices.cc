@@ -9,9 +9,8 @@ namespace {
 constexpr double kPicosecond = 1e-12;
 
 // Measured loads were between these multiples of the predicted ones (measured.md).
-constexpr double kLeastCarried = 0.7;
-constexpr double kLeastCarriedWithFollowers = 0.4;
-constexpr double kMostCarried = 1.4;
+constexpr double kLeastCarried = 0.65;
+constexpr double kMostCarried = 1.3;
 
 // How many batches a fetch returns for each producer. A full broker takes turns between its
 // connections, and each producer gets two while a reader takes a response and fetches again.
@@ -54,14 +53,13 @@ queueing::Prices prices_of(const Machines& machines) {
           .replicated = replicated};
 }
 
-HeadroomRange range_of(std::span<const queueing::Load> loads, queueing::Capacity capacity,
-                       bool has_followers) {
+HeadroomRange range_of(std::span<const queueing::Load> loads, queueing::Capacity capacity) {
   const double processors = capacity.processors;
   const auto factor = [&](double error) {
     capacity.processors = processors * error;
     return queueing::headroom_of(loads, capacity).factor;
   };
-  return {factor(has_followers ? kLeastCarriedWithFollowers : kLeastCarried), factor(kMostCarried)};
+  return {factor(kLeastCarried), factor(kMostCarried)};
 }
 
 }  // namespace faultline::layout

@@ -18,9 +18,7 @@ struct HeadroomRange {
   double high = 0;
 };
 
-// Allows for the errors of predicted processor times, which measured.md lists. They are larger if
-// partitions have followers.
-HeadroomRange range_of(std::span<const queueing::Load> loads, queueing::Capacity capacity,
-                       bool has_followers);
+// Allows for the errors of predicted processor times, which measured.md lists.
+HeadroomRange range_of(std::span<const queueing::Load> loads, queueing::Capacity capacity);
 
 }  // namespace faultline::layout

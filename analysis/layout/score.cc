@@ -139,8 +139,7 @@ Score make_score(const Cluster& cluster, const Terms& terms) {
       cluster.lists, leaders, {cluster.traffic, terms.consumers, terms.prices, cluster.readers},
       cluster.brokers.size());
   score.headroom = queueing::headroom_of(score.loads, terms.capacity);
-  score.headroom_range =
-      range_of(score.loads, terms.capacity, cluster.lists.replicas() > cluster.lists.size());
+  score.headroom_range = range_of(score.loads, terms.capacity);
   score.crossing = crossing_of(cluster, terms.consumers);
   score.latency = estimate_latency(cluster, score.loads, terms.machines);
   return score;

@@ -172,7 +172,7 @@ Result<Sizing> size_alone(const Needs& needs) {
     sizing.cluster = make_cluster(needs, count, sizing.partitions);
     const std::vector<queueing::Load> loads = loads_for(needs, sizing.cluster);
     sizing.headroom = queueing::headroom_of(loads, needs.capacity);
-    sizing.headroom_range = range_of(loads, needs.capacity, needs.replication > 1);
+    sizing.headroom_range = range_of(loads, needs.capacity);
     if (carries(needs, sizing)) break;
   }
   sizing.brokers = count;

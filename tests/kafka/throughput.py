@@ -2,7 +2,7 @@
 """Compares the capacity of a broker as `faultline layout score` predicts it and as `faultline-broker` (or Apache Kafka,
 with --kafka) has it.
 
-Usage: throughput.py BIN_DIRECTORY [--kafka JARS] [--profile NAME] [--megabytes N] [--rounds N] [--seconds N] [--write]
+Usage: throughput.py BIN_DIRECTORY [--kafka JARS] [--profile NAME] [--megabytes N] [--rounds N] [--seed N] [--write]
 First calibrates the broker with other loads, unless a profile is given. A figure is the rate of the producers at which the
 busiest broker uses one whole processor. The measured figure is the data written divided by the CPU time of that broker, without
 the compiler threads of a JVM, so it is valid on a busy machine, too. --write stores the table in analysis/layout/measured.md.
@@ -13,6 +13,7 @@ import datetime
 import json
 import os
 import pathlib
+import random
 import statistics
 import subprocess
 import sys
@@ -50,13 +51,14 @@ class Load(NamedTuple):
         return " | ".join(map(str, (self.partitions, f"{self.batch_kib} KiB", self.producers, self.consumers, self.copies, acks)))
 
 
-# Enough producers to keep a broker busy: if it sleeps between requests, each of them costs up to twice as much.
-LOADS = [Load(1, 4, 16, 0), Load(1, 64, 16, 1), Load(6, 32, 16, 1), Load(6, 256, 16, 0), Load(12, 8, 16, 2),
-         Load(2, 8, 16, 1), Load(10, 48, 24, 1), Load(32, 8, 32, 2), Load(4, 128, 16, 3), Load(16, 24, 48, 0),
-         Load(50, 32, 20, 2),
-         Load(1, 64, 16, 0, copies=3), Load(6, 32, 16, 1, copies=3), Load(6, 32, 16, 1, acks=1, copies=3),
-         Load(4, 24, 16, 2, copies=3), Load(12, 64, 32, 1, copies=3), Load(2, 16, 48, 0, acks=1, copies=3),
-         Load(20, 32, 24, 1, copies=3)]
+def draw_loads(seed: int, count: int) -> list[Load]:
+    """Every other load has followers. There are enough producers to keep a broker busy: if it sleeps between requests, each
+    of them costs up to twice as much."""
+    draw = random.Random(seed).choice
+    loads = [Load(partitions=draw((1, 2, 3, 6, 12, 24, 48)), batch_kib=draw((4, 8, 16, 32, 64, 128, 256)),
+                  producers=draw((16, 24, 32, 48)), consumers=draw((0, 1, 1, 2, 3)), acks=draw((-1, -1, 1)),
+                  copies=3 if number % 2 else 1) for number in range(count)]
+    return sorted(loads, key=lambda load: (load.copies, load))
 
 
 class Used(NamedTuple):
@@ -151,53 +153,51 @@ class Comparison:
         generate("delete")
         return Measurement(written / 1e6 / working, compiling / (working + compiling))
 
-    def warm(self, copies: int, brokers: list[Broker | Kafka]) -> None:
+    def warm(self, loads: list[Load], brokers: list[Broker | Kafka]) -> None:
         """Sends many small requests, and then each load until the JVMs have compiled the code that it needs."""
-        self.measure(Load(6, 1, 64, 1, acks=1, copies=copies), brokers, WARMING_MB)
-        for load in (each for each in LOADS if each.copies == copies):
+        self.measure(Load(6, 1, 64, 1, acks=1, copies=len(brokers)), brokers, WARMING_MB)
+        for load in (each for each in loads if each.copies == len(brokers)):
             for _ in range(WARMING_ROUNDS_MAX):
                 if self.measure(load, brokers).compiling < COMPILED:
                     break
 
-    def rows(self, copies: int, brokers: list[Broker | Kafka], alone: Broker | Kafka) -> list[str]:
+    def rows(self, loads: list[Load], clusters: dict[int, list[Broker | Kafka]]) -> list[str]:
         """Compares all loads in each round. The prices come from a broker that runs alone, and are measured again for each
-        round, because they depend on what else the machine does."""
-        loads = [each for each in LOADS if each.copies == copies]
+        round, because they depend on what else the machine does. `clusters` has the brokers for each number of copies."""
         rounds = []
         for _ in range(self.options.rounds):
-            self.calibrate(alone)
-            rounds.append([(self.expect(load), self.measure(load, brokers).carried) for load in loads])
+            self.calibrate(clusters[1][0])
+            rounds.append([(self.expect(load), self.measure(load, clusters[load.copies]).carried) for load in loads])
         rows = []
         for load, pairs in zip(loads, zip(*rounds)):
             low, high = (statistics.median(getattr(expected, end) for expected, _ in pairs) for end in ("low", "high"))
             expected = statistics.median(expected.carried for expected, _ in pairs)
             carried = [carried for _, carried in pairs]
             measured = statistics.median(carried)
-            ratio = statistics.median(expected.carried / carried for expected, carried in pairs)
             rows.append(f"| {load} | {expected:.0f} ({low:.0f} to {high:.0f}) | {measured:.0f} ({min(carried):.0f} to "
-                        f"{max(carried):.0f}) | {ratio:.2f} | {'yes' if low <= measured <= high else 'no'} |")
+                        f"{max(carried):.0f}) | {expected / measured:.2f} | {'yes' if low <= measured <= high else 'no'} |")
             print(rows[-1], flush=True)
         return rows
 
 
-def compare_with_kafka(comparison: Comparison, folder: str) -> list[str]:
-    """Measures one node, and then a cluster of three."""
-    options, rows = comparison.options, []
+def compare_with_kafka(comparison: Comparison, loads: list[Load], folder: str) -> list[str]:
+    clusters: dict[int, list[Broker | Kafka]] = {}
     with contextlib.ExitStack() as stack:
-        def start(count: int) -> list[Kafka]:
+        for count in sorted({1, *comparison.options.copies}):
             nodes: list[Kafka] = []
             for number in range(count):
-                nodes.append(stack.enter_context(Kafka(options.kafka, heap="512m", within=folder, node_id=number + 1,
+                nodes.append(stack.enter_context(Kafka(comparison.options.kafka, heap="512m", within=folder, node_id=number + 1,
                                                        first=nodes[0] if nodes else None)).start())
-            comparison.warm(count, nodes)
-            return nodes
+            clusters[count] = [*nodes]
+            comparison.warm(loads, clusters[count])
+        comparison.calibrate(clusters[1][0])  # warms up requests that only a calibration sends
+        return comparison.rows(loads, clusters)
 
-        alone = start(1)
-        for copies in options.copies:
-            nodes = alone if copies == 1 else start(copies)
-            comparison.calibrate(alone[0])  # warms up requests that only a calibration sends
-            rows += comparison.rows(copies, nodes, alone[0])
-    return rows
+
+def compare_with_ours(comparison: Comparison, loads: list[Load], folder: str) -> list[str]:
+    program = os.path.join(comparison.options.bin, "faultline-broker")
+    with Broker(program, data=os.path.join(folder, "one")) as alone, Cluster(program, 3, settings=()) as cluster:
+        return comparison.rows(loads, {1: [alone], 3: cluster.brokers})
 
 
 def write(rows: list[str], options: argparse.Namespace) -> None:
@@ -205,7 +205,7 @@ def write(rows: list[str], options: argparse.Namespace) -> None:
     begin = BEGIN.format(" --kafka" if options.kafka else "")
     head, rest = text.split(begin)
     caption = (f"Measured {datetime.date.today()} on {os.cpu_count()} processors with a load average of "
-               f"{os.getloadavg()[1]:.0f}; {options.rounds} rounds of {options.megabytes} MB, medians; profile "
+               f"{os.getloadavg()[1]:.0f}; seed {options.seed}, {options.rounds} rounds of {options.megabytes} MB, medians; profile "
                f"{f'`{options.profile}`' if options.profile else 'measured in each round'}.\n")
     PAGE.write_text(head + "\n".join([begin, caption, *rows, "", END]) + rest.split(END, 1)[1], encoding="utf-8")
 
@@ -214,9 +214,11 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev bench-layout", description=__doc__.splitlines()[0])
     parser.add_argument("bin", help=argparse.SUPPRESS)
     parser.add_argument("--kafka", metavar="JARS", help="measure Apache Kafka instead; JARS is the folder with its jars")
-    parser.add_argument("--megabytes", type=int, default=500)
-    parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=int, default=20, help="duration of each calibration")
+    parser.add_argument("--megabytes", type=int, default=200, help="written by each load in each round")
+    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--loads", type=int, default=20, help="number of loads")
+    parser.add_argument("--seed", type=int, default=2, help="seed that draws the loads")
+    parser.add_argument("--seconds", type=int, default=12, help="duration of each calibration")
     parser.add_argument("--profile", help="a built-in profile, or one from `faultline calibrate`")
     parser.add_argument("--copies", type=int, choices=(1, 3), nargs="+", default=(1, 3), help="measure only these loads")
     parser.add_argument("--write", action="store_true")
@@ -224,24 +226,14 @@ def main() -> int:
     if options.kafka and (reason := reason_to_skip(options.kafka)):
         print(f"skipped: {reason}")
         return 77
-    program = os.path.join(options.bin, "faultline-broker")
     names = "partitions", "batches", "producers", "consumers", "copies", "acks", "predicted, MB/s", "measured", \
         "predicted / measured", "in range"
     rows = [f"| {' | '.join(names)} |", "|---" * len(names) + "|"]
     print("\n".join(rows), flush=True)
+    loads = [load for load in draw_loads(options.seed, options.loads) if load.copies in options.copies]
     with tempfile.TemporaryDirectory(prefix="throughput-") as folder:
-        comparison = Comparison(options, folder)
-        if options.kafka:
-            rows += compare_with_kafka(comparison, folder)
-            if options.write:
-                write(rows, options)
-            return 0
-        with Broker(program, data=os.path.join(folder, "one")) as alone:
-            if 1 in options.copies:
-                rows += comparison.rows(1, [alone], alone)
-            if 3 in options.copies:
-                with Cluster(program, 3, settings=()) as cluster:
-                    rows += comparison.rows(3, cluster.brokers, alone)
+        compare = compare_with_kafka if options.kafka else compare_with_ours
+        rows += compare(Comparison(options, folder), loads, folder)
     if options.write:
         write(rows, options)
     return 0

@@ -49,12 +49,11 @@ TEST(Prices, producers_that_wait_for_followers_leave_less_to_fetch) {
 
 TEST(Prices, only_processors_make_a_prediction_uncertain) {
   const std::vector<queueing::Load> loads = {{.in = 1e6, .processor = 0.25}};
-  const HeadroomRange range = range_of(loads, {.processors = 1}, false);
+  const HeadroomRange range = range_of(loads, {.processors = 1});
   EXPECT_LT(range.low, 4);
   EXPECT_GT(range.high, 4);
   EXPECT_LE(range.high, 2 * range.low);
-  EXPECT_LT(range_of(loads, {.processors = 1}, true).low, range.low);
-  const HeadroomRange network = range_of(loads, {.network = 2e6, .processors = 1}, false);
+  const HeadroomRange network = range_of(loads, {.network = 2e6, .processors = 1});
   EXPECT_EQ(network.low, 2);
   EXPECT_EQ(network.high, 2);
 }
