@@ -4,6 +4,7 @@
 // clean stop, the log must begin where it began before. An audit compares the whole log and its
 // indexes.
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -25,6 +26,22 @@ bool was_once_there(const PartitionHistory& log, const history::Batch& batch) {
 class RecoveryChecker final : public PropertyChecker {
  public:
   RecoveryChecker() : PropertyChecker("S2") {}
+
+  void on(const Moment& moment, const history::LogAppended&) {
+    tail_of(moment).leaders_end = kNoOffset;
+  }
+  void on(const Moment& moment, const history::WatermarkMoved& event) {
+    tail_of(moment).committed = event.offset;
+  }
+  void on(const Moment& moment, const history::LeaderBegan& event) {
+    for (auto& [node, tail] : tails_[moment.header.entity])
+      if (node != moment.header.node && !crashed_.contains(node))
+        tail.leaders_end = std::min(tail.leaders_end, event.end_offset);
+  }
+  void on(const Moment& moment, const history::NodeCrashed&) {
+    crashed_.insert(moment.header.node);
+  }
+  void on(const Moment& moment, const history::NodeStarted&) { crashed_.erase(moment.header.node); }
 
   void on(const Moment& moment, const InLog<history::LogRecovered>& in_log) {
     const auto& [log, event] = in_log;
@@ -77,6 +94,13 @@ class RecoveryChecker final : public PropertyChecker {
   }
 
  private:
+  struct Tail {
+    Offset committed = 0;
+    // Where the log of a new leader ended, if this replica has appended nothing since.
+    Offset leaders_end = kNoOffset;
+  };
+  Tail& tail_of(const Moment& moment) { return tails_[moment.header.entity][moment.header.node]; }
+
   // NOLINTNEXTLINE(readability-function-size): the words of one finding
   void report(const Moment& moment, Subject subject, RuleId rule, std::string expected,
               std::string observed) {
@@ -138,12 +162,18 @@ class RecoveryChecker final : public PropertyChecker {
     const Offset durable_end = std::min(world.flushed_end, world.damaged_from);
     const Offset kept_end = log.kept_end(event);
     if (kept_end >= durable_end) return;
+    // A follower may have truncated its files for a new leader, and died before it reported that.
+    const Tail& tail = tail_of(moment);
+    const bool may_be_cut = tail.leaders_end != kNoOffset && !event.was_clean;
+    if (may_be_cut && kept_end >= std::min(tail.committed, tail.leaders_end)) return;
     report(moment, log.subject(kept_end, durable_end), "flushed-records-kept",
            fmt::format("everything up to offset {} is kept, because the log had flushed it",
                        world.flushed_end),
            fmt::format("only records below offset {} are left", kept_end));
   }
 
+  std::map<uint64_t, std::map<int32_t, Tail>> tails_;  // by entity and node
+  std::set<int32_t> crashed_;
   std::set<int32_t> damaged_disks_;  // by node: the file with the starts of logs may be lost
 };
 

@@ -13,6 +13,7 @@ namespace {
 using Decided = history::TransactionDecided;
 
 constexpr int64_t kClockSkewNs = 1'000'000'000;  // of two coordinators, at most
+constexpr int64_t kResponseNs = 2'000'000'000;   // for a response to reach its client
 
 // The states from which a transaction may enter `phase` (KIP-98, KIP-890).
 struct Origins {
@@ -79,6 +80,7 @@ bool CoordinatorChecks::was_left_behind(const std::string& id) const {
 void CoordinatorChecks::on(const Moment& moment, const history::IdentityLost& event) {
   fencing_.count_check();
   if (wanted_[event.id].size() > 1 || was_left_behind(event.id)) return;
+  if (replaced_.has_any_since(moment.header.time_ns - kResponseNs)) return;
   fencing_.violated(finding_at(moment, {.name = "transactional.id " + event.id},
                                "fenced-by-another-producer",
                                "it keeps its transactional.id: no other producer has asked for it",
@@ -123,6 +125,9 @@ void CoordinatorChecks::on(const Moment& moment, const history::LogTransaction& 
 void CoordinatorChecks::on(const Moment& moment, const Decided& event) {
   Known& known = known_[event.id];
   const State state{event.producer_id, event.epoch, event.phase};
+  const bool is_unknown = state != known.stored && std::ranges::count(known.written, state) == 0;
+  if (event.progress == Decided::kLoaded && is_unknown && replaced_.contains(moment.header.node))
+    return;
   judge_time(moment, event);
   if (event.progress == Decided::kWriting) {
     known.written.push_back(state);
@@ -170,6 +175,8 @@ void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
   const bool is_loaded = event.progress == Decided::kLoaded;
   if (!is_loaded && event.producer_id == stored.producer && event.epoch < stored.epoch) return;
   // The transaction stays open until a decision has been stored.
+  // A coordinator may load a log that lacks its begin, and the next one a log that has it.
+  if (is_loaded && !event.phase.starts_with("Prepare")) return;
   if (!is_writing) {
     open_since_ns_.erase(found);
     return;

@@ -11,13 +11,15 @@
 
 #include "scenarios/check/checker.h"
 #include "scenarios/check/open_transactions.h"
+#include "scenarios/check/replaced_coordinators.h"
 
 namespace faultline::check {
 
 class CoordinatorChecks final : public Checker {
  public:
-  // `logs` must receive each event first.
-  explicit CoordinatorChecks(const OpenTransactions& logs) : logs_(logs) {}
+  // `logs` and `replaced` must receive each event first.
+  CoordinatorChecks(const OpenTransactions& logs, const ReplacedCoordinators& replaced)
+      : logs_(logs), replaced_(replaced) {}
 
   void on(const Moment& moment, const history::FaultInjected& event);
   void on(const Moment& moment, const history::ClientStarted& event);
@@ -69,6 +71,7 @@ class CoordinatorChecks final : public Checker {
   }
 
   const OpenTransactions& logs_;
+  const ReplacedCoordinators& replaced_;
   std::map<int32_t, int> lives_;                  // by node
   std::map<std::string, std::set<Life>> wanted_;  // processes that asked for a transactional.id
   std::map<std::pair<ProducerId, int32_t>, Identity> owners_;  // by (producer, epoch)

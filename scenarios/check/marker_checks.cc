@@ -83,6 +83,7 @@ void MarkerChecks::on(const Moment& moment, const Logged& event) {
 }
 
 void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& event) {
+  if (event.progress == history::TransactionDecided::kLoaded && is_outdated(moment, event)) return;
   if (event.progress == history::TransactionDecided::kWriting &&
       event.phase.starts_with("Complete"))
     judge_markers(moment, event);
@@ -90,9 +91,17 @@ void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& e
       event.progress != history::TransactionDecided::kLoaded)
     return;
   constexpr int64_t kNsPerMs = 1'000'000;
-  decisions_[event.producer_id] = {event.id, event.phase, moment.header.time_ns,
-                                   event.timeout_ms * kNsPerMs, moment.header.id};
+  decisions_[event.producer_id] = {
+      event.id,        event.phase, event.epoch, moment.header.time_ns, event.timeout_ms * kNsPerMs,
+      moment.header.id};
   if (event.phase.starts_with("Complete")) judge_complete(moment, event);
+}
+
+bool MarkerChecks::is_outdated(const Moment& moment,
+                               const history::TransactionDecided& event) const {
+  const auto known = decisions_.find(event.producer_id);
+  return known != decisions_.end() && event.epoch < known->second.epoch &&
+         replaced_.contains(moment.header.node);
 }
 
 void MarkerChecks::judge_complete(const Moment& moment, const history::TransactionDecided& event) {

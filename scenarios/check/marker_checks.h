@@ -10,13 +10,15 @@
 
 #include "scenarios/check/checker.h"
 #include "scenarios/check/open_transactions.h"
+#include "scenarios/check/replaced_coordinators.h"
 
 namespace faultline::check {
 
 class MarkerChecks final : public Checker {
  public:
-  // `logs` must receive each event first.
-  explicit MarkerChecks(const OpenTransactions& logs) : logs_(logs) {}
+  // `logs` and `replaced` must receive each event first.
+  MarkerChecks(const OpenTransactions& logs, const ReplacedCoordinators& replaced)
+      : logs_(logs), replaced_(replaced) {}
 
   void on(const Moment& moment, const history::StableRead& event);
   void on(const Moment& moment, const history::LogTransaction& event);
@@ -36,11 +38,14 @@ class MarkerChecks final : public Checker {
   struct Decision {
     std::string id;  // transactional.id
     std::string phase;
+    int32_t epoch = -1;
     int64_t since_ns = 0;
     int64_t timeout_ns = 0;
     EventId event = 0;
   };
 
+  // Returns whether a replaced coordinator has loaded a state that its successor has left behind.
+  bool is_outdated(const Moment& moment, const history::TransactionDecided& event) const;
   void judge_complete(const Moment& moment, const history::TransactionDecided& event);
   void judge_markers(const Moment& moment, const history::TransactionDecided& event);
   bool is_overdue(const Moment& moment, int64_t since_ns, int64_t timeout_ns) const;
@@ -54,6 +59,7 @@ class MarkerChecks final : public Checker {
   };
 
   const OpenTransactions& logs_;
+  const ReplacedCoordinators& replaced_;
   std::map<TopicPartition, std::map<ProducerId, Marker>> markers_;
   std::map<TopicPartition, Offset> stable_;    // the last stable offset in replies to readers
   std::map<TopicPartition, int64_t> lost_ns_;  // time of the latest loss

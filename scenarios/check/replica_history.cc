@@ -67,8 +67,9 @@ Offset ReplicaHistory::parting_of(int32_t one, int32_t other) const {
   for (auto batch = log->second.rbegin(); batch != log->second.rend(); ++batch) {
     const auto same = at_offset(others->second, batch->base_offset);
     if (same == others->second.end()) continue;  // the other log ends before it
-    if (*same == *batch) break;
-    parting = std::min(same->base_offset, batch->base_offset);
+    // Equal batches may follow different ones: a retry can get the same offset from two leaders.
+    if (*same == *batch && batch->base_offset < committed_end_) break;
+    if (*same != *batch) parting = std::min(same->base_offset, batch->base_offset);
   }
   return parting;
 }

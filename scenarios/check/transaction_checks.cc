@@ -16,8 +16,9 @@
 namespace faultline::check {
 TransactionChecks::TransactionChecks(EventBus& bus, const OpenTransactions& logs)
     : logs_(logs),
-      markers_(subscribed<MarkerChecks>(bus, logs)),
-      coordinators_(subscribed<CoordinatorChecks>(bus, logs)) {}
+      replaced_(subscribed<ReplacedCoordinators>(bus)),
+      markers_(subscribed<MarkerChecks>(bus, logs, *replaced_)),
+      coordinators_(subscribed<CoordinatorChecks>(bus, logs, *replaced_)) {}
 
 void TransactionChecks::on(const Moment& moment, const history::ReadsCommitted&) {
   careful_.insert({moment.header.node, moment.header.entity});

@@ -105,6 +105,7 @@ class TransactionChecks final : public Checker {
   bool has_jumped(const Place& place) const;
 
   const OpenTransactions& logs_;
+  std::unique_ptr<ReplacedCoordinators> replaced_;
   std::unique_ptr<MarkerChecks> markers_;
   std::unique_ptr<CoordinatorChecks> coordinators_;
   bool is_awake_ = false;

@@ -24,7 +24,8 @@ using namespace history;
 // What the brokers know about one partition.
 struct Known {
   check::ReplicaHistory copies;
-  std::map<int32_t, Offset> flushed;  // by node
+  std::map<int32_t, Offset> flushed;                    // by node
+  std::map<std::pair<int32_t, Offset>, Batch> batches;  // by node and base offset
   bool is_compacted = false;  // each replica compacts by itself, so their batches may differ
 };
 
@@ -45,9 +46,10 @@ class DecisionReader : public Reader {
     const int32_t leader = copies.decided.leader;
     const Offset parted = copies.parting_of(node(), leader);
     copies.append(node(), event.batch);
+    known->batches[{node(), event.batch.base_offset}] = event.batch;
     // The new batch is the leader's, but it follows another one.
     if (known->is_compacted || parted >= event.batch.base_offset) return;
-    if (copies.parting_of(node(), leader) > parted)
+    if (known->batches[{leader, event.batch.base_offset}] == event.batch)
       add({.who = name(),
            .what = fmt::format("copies offset {} of {} from {} without truncating its own log to "
                                "offset {}, where their logs part",
@@ -247,7 +249,9 @@ class DecisionReader : public Reader {
   }
 
   void on(const TransactionDecided& event) {
-    if (event.progress == TransactionDecided::kStored && event.phase.starts_with("Prepare"))
+    const bool is_in_log = event.progress == TransactionDecided::kStored ||
+                           event.progress == TransactionDecided::kLoaded;
+    if (is_in_log && event.phase.starts_with("Prepare"))
       ends_[event.producer_id] =
           event.phase == "PrepareCommit" ? LogTransaction::kCommitted : LogTransaction::kAborted;
   }

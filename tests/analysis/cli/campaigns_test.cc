@@ -71,12 +71,15 @@ INSTANTIATE_TEST_SUITE_P(
 // stored but never confirmed, because its leader lost the partition, and an assignment whose
 // response was lost. For transactions: a marker that was lost in a compacted topic, and decisions
 // that were never stored. For consumers: a fetch after the end, a commit from before the
-// partitions were lost, and a Metadata request to a broker that is cut off.
+// partitions were lost, and a Metadata request to a broker that is cut off. For fast failovers: a
+// kill during a truncation, equal retries at two leaders, and coordinators that were replaced.
 TEST(ShippedSeeds, that_once_failed_end_as_expected) {
   const std::pair<const char*, std::vector<int>> kSeeds[] = {
       {"swarm-everything",
        {1028, 1081, 1084, 1085, 1216, 50537, 12250097, 12250380, 12250524, 12250788, 12251019,
-        12251047}},
+        12251047, 12260396}},
+      {"failover-storm",
+       {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804}},
       {"cluster-swarm",
        {1023, 200012, 200448, 200536, 200671, 200837, 201162, 202080, 202720, 203346, 203803,
         203807, 204407, 206194, 208953, 12250052}},

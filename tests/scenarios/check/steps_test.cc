@@ -162,5 +162,41 @@ TEST(Steps, an_abort_after_the_timeout_starts_a_new_epoch) {
   }
 }
 
+// Node 1 has flushed three records, of which one is committed. It is killed and recovers `kept`.
+bool is_recovery_wrong(Offset kept, bool has_new_leader) {
+  Story story(cluster());
+  story.open();
+  for (Offset offset = 0; offset < 3; ++offset) story.append(offset);
+  story.flush(3);
+  story.tell(1, WatermarkMoved{"orders", 0, 0, 1, {1, 2}, 2});
+  if (has_new_leader) story.tell(2, LeaderBegan{"orders", 0, 1, 1});
+  story.crash("kill");
+  story.recover(kept);
+  return !breach(story, "flushed-records-kept").empty();
+}
+
+TEST(Steps, a_follower_may_die_while_it_truncates_what_its_new_leader_lacks) {
+  EXPECT_FALSE(is_recovery_wrong(1, true));
+  EXPECT_TRUE(is_recovery_wrong(0, true));
+  EXPECT_TRUE(is_recovery_wrong(1, false));
+}
+
+// Node `loader` loads an outdated state. Node 1 was the coordinator, and node 2 is now.
+bool is_load_wrong(int32_t loader) {
+  Story story(cluster());
+  story.tell(4, TransactionBegun{"till"});
+  story.tell(1, LeaderBegan{"__transaction_state", 0, 1, 0});
+  story.tell(2, LeaderBegan{"__transaction_state", 0, 2, 0});
+  for (const char* progress : {"writing", "stored"})
+    story.tell(2, TransactionDecided{"till", 7, 1, "Empty", 1000, progress});
+  story.tell(loader, TransactionDecided{"till", 7, 0, "Ongoing", 1000, "loaded"});
+  return !breach(story, "stored-decisions-kept").empty();
+}
+
+TEST(Steps, only_a_replaced_coordinator_may_load_an_outdated_state) {
+  EXPECT_FALSE(is_load_wrong(1));
+  EXPECT_TRUE(is_load_wrong(2));
+}
+
 }  // namespace
 }  // namespace faultline::check
