@@ -26,10 +26,10 @@ std::string_view without_code(std::string_view reason) {
   return told == reason.npos ? reason : reason.substr(told);
 }
 
-// Properties about the end of transactions, and about wrong answers for intact records. For these,
-// the broker that appended the records is not to blame.
+// Properties about the end of transactions, and about wrong or late answers for intact records. For
+// these, the broker that appended the records is not to blame.
 constexpr std::string_view kOfTransactions[] = {"T1", "T2", "T4", "T5", "T7"};
-constexpr std::string_view kOfAnswers[] = {"H5", "I5"};
+constexpr std::string_view kOfAnswers[] = {"H5", "I5", "L3", "L4"};
 
 bool is_one_of(std::span<const std::string_view> properties, std::string_view property) {
   return std::ranges::find(properties, property) != properties.end();

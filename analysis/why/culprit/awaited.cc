@@ -39,6 +39,7 @@ class WaitsReader : public Reader {
   void on(const LeaderBegan& event) {
     Partition& partition = partitions_[id_of(event)];
     partition.led_epoch = std::max(partition.led_epoch, event.epoch);
+    partition.led_at = index_;
   }
   void on(const InSyncProposed& event) {
     Partition& partition = partitions_[id_of(event)];
@@ -90,6 +91,7 @@ class WaitsReader : public Reader {
     PartitionDecided decided;
     uint64_t decided_at = 0;
     int32_t led_epoch = -1;
+    uint64_t led_at = 0;
     int32_t min_in_sync = 1;
     std::optional<uint64_t> proposed_at;  // a proposal without a decision
     std::map<int32_t, Copy> copies;       // by node
@@ -166,7 +168,7 @@ class WaitsReader : public Reader {
     const bool is_behind =
         lacks_since && now_ns() - events_.header(*lacks_since).time_ns > kPatienceNs;
     const bool is_sound = faults_.empty() && machine(follower).is_up && is_active(follower);
-    const uint64_t since = std::max({partition.decided_at, machine(follower).since, healed_});
+    const uint64_t since = std::max({partition.led_at, machine(follower).since, healed_});
     if (is_behind && is_sound)
       return owed(
           std::max(since, *lacks_since), name(follower),
@@ -177,7 +179,7 @@ class WaitsReader : public Reader {
                               "although it lacks offset {}",
                               id, name(follower), end));
     if (is_behind || !is_sound || contains(decided.in_sync, follower)) return std::nullopt;
-    return owed(since, name(decided.leader),
+    return owed(std::max(since, partition.decided_at), name(decided.leader),
                 fmt::format("leads {} and does not propose to add {} to the in-sync set, although "
                             "it has caught up",
                             id, name(follower)));

@@ -17,8 +17,8 @@ using namespace history;
 
 class CoordinatorsReader : public Reader {
  public:
-  CoordinatorsReader(const RunEvents& events, const check::Subject& subject)
-      : Reader(events), subject_(subject) {}
+  CoordinatorsReader(const RunEvents& events, const check::Finding& finding)
+      : Reader(events), finding_(finding), subject_(finding.subject) {}
 
   template <class Event>
     requires check::Receives<check::OpenTransactions, Event>
@@ -31,28 +31,22 @@ class CoordinatorsReader : public Reader {
   }
   void on(const CommitAnswered& event) {
     const auto sent = sent_.find(event.commit);
-    if (sent == sent_.end() || sent->second < 0 || !event.error.empty()) return;
-    committed_ = sent->second;
-    wrong_offset_.reset();
+    if (sent != sent_.end() && sent->second >= 0 && event.error.empty()) load_.reset();
   }
-  void on(const OffsetExpired&) { committed_ = -1; }
-  void on(const GroupForgotten&) { committed_ = -1; }
-  void on(const OffsetsReset&) { committed_ = -1; }
-
   void on(const OffsetsLoaded& event) {
-    if (!is_group(event.group)) return;
-    loaded_ = offset_in(event.offsets);
-    wrong_offset_.reset();
-    if (loaded_ >= committed_) return;
-    wrong_offset_ = wrong_step(
-        index_, name(),
-        fmt::format("becomes the coordinator of group {} and loads {} for {}, although offset {} "
-                    "was committed",
-                    event.group, loaded_ < 0 ? "no offset" : fmt::format("offset {}", loaded_),
-                    subject_.partition.to_string(), committed_));
+    if (is_group(event.group)) load_ = {index_, offset_in(event.offsets)};
   }
+  // If a checker rejects an offset that nobody has committed since the load, the load is wrong.
   void on(const CommittedFound& event) {
-    if (is_group(event.group) && offset_in(event.offsets) == loaded_) suspect_ = wrong_offset_;
+    const bool is_rejected = finding_.rule == "committed-offset-found" && is_group(event.group) &&
+                             std::ranges::count(finding_.events, events_.header(index_).id) > 0;
+    if (!is_rejected || !load_ || offset_in(event.offsets) != load_->offset) return;
+    suspect_ = wrong_step(
+        load_->index, name(events_.header(load_->index).node),
+        fmt::format("becomes the coordinator of group {} and loads {} for {} (expected: {})",
+                    event.group,
+                    load_->offset < 0 ? "no offset" : fmt::format("offset {}", load_->offset),
+                    subject_.partition.to_string(), finding_.expectation()));
   }
 
   void on(const TransactionLoaded& event) {
@@ -107,6 +101,10 @@ class CoordinatorsReader : public Reader {
 
  private:
   using Client = std::pair<int32_t, uint64_t>;  // node and entity
+  struct Load {
+    uint64_t index = 0;
+    Offset offset = -1;
+  };
   struct Open {
     std::string id;  // transactional.id
     int64_t commits_before = 0;
@@ -126,11 +124,10 @@ class CoordinatorsReader : public Reader {
     return -1;
   }
 
+  const check::Finding& finding_;
   const check::Subject& subject_;
   std::map<EventId, Offset> sent_;  // commits of the group, by event
-  Offset committed_ = -1;
-  Offset loaded_ = -1;
-  std::optional<Decision> wrong_offset_;
+  std::optional<Load> load_;        // after the last commit
   std::map<Client, Open> open_;
   std::map<std::string, Commits> commits_;  // by transactional.id
   bool has_coordinators_ = false;           // those of Apache Kafka emit no events
@@ -141,7 +138,7 @@ class CoordinatorsReader : public Reader {
 }  // namespace
 
 std::optional<Decision> suspect_of_coordinators(const RunEvents& events, const Failure& failure) {
-  CoordinatorsReader reader(events, failure.finding.subject);
+  CoordinatorsReader reader(events, failure.finding);
   return reader.first_suspect(reader, failure.last);
 }
 

@@ -77,7 +77,9 @@ class DecisionReader : public Reader {
     if (event.acks != -1) return;
     const std::string lacking = lacking_in_sync(known->copies, last + 1);
     if (!lacking.empty()) wrong("acks before in-sync replicas have it", lacking);
-    if (event.in_sync_replicas < event.min_in_sync_replicas)
+    // The in-sync set may shrink between the commit and the ack.
+    if (event.in_sync_replicas < event.min_in_sync_replicas &&
+        known->copies.committed_end() <= last)
       wrong("acks with too few in-sync replicas",
             fmt::format(" with {} in-sync replicas; min.insync.replicas is {}",
                         event.in_sync_replicas, event.min_in_sync_replicas));
@@ -139,6 +141,7 @@ class DecisionReader : public Reader {
     if (known == nullptr) return;
     check::ReplicaHistory& copies = known->copies;
     const PartitionDecided before = std::exchange(copies.decided, event);
+    if (event.is_unclean && event.leader != before.leader) copies.unclean_epoch = event.epoch;
     for (const int32_t member : event.in_sync) {
       if (event.epoch != before.epoch || contains(before.in_sync, member)) continue;
       copies.trust(member);

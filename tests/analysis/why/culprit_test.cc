@@ -126,9 +126,11 @@ TEST(Culprit, is_a_coordinator_that_loads_an_older_offset) {
       kClient,
       CommitAnswered{"vans", run.add(kClient, CommitSent{"vans", "m", 1, {{"orders", 0, 9}}}), ""});
   run.add(2, OffsetsLoaded{"vans", {{"orders", 0, 4}}});
-  run.add(kClient, CommittedFound{"vans", 0, {{"orders", 0, 4}}});
-  EXPECT_BEGINS(run.culprit({.subject = {.name = "group vans"}, .rule = "committed-offset-found"}),
-                "b2 becomes the coordinator of group vans and loads offset 4");
+  const EventId found = run.add(kClient, CommittedFound{"vans", 0, {{"orders", 0, 4}}});
+  EXPECT_BEGINS(
+      run.culprit(
+          {.subject = {.name = "group vans"}, .rule = "committed-offset-found", .events = {found}}),
+      "b2 becomes the coordinator of group vans and loads offset 4");
 }
 
 TEST(Culprit, is_a_coordinator_that_loads_a_transaction_without_its_partition) {
