@@ -36,8 +36,8 @@ std::string cut(std::string line, size_t columns) {
 bool decides(const Explanation& told, const ChainStep& step) {
   if (!told.difference || !told.difference->decision) return step.is_decision;
   const Decision& decision = *told.difference->decision;
-  if (!decision.is_wrong) return step.is_decision;
-  return step.index == decision.index && !decision.is_omission && !step.is_symptom;
+  if (!decision.is_wrong || decision.is_omission) return step.is_decision;
+  return step.index == decision.index && !step.is_symptom;
 }
 
 std::string steps_text(const Explanation& told, const TextOptions& options) {
