@@ -37,7 +37,7 @@ bool decides(const Explanation& told, const ChainStep& step) {
   if (!told.difference || !told.difference->decision) return step.is_decision;
   const Decision& decision = *told.difference->decision;
   if (!decision.is_wrong || decision.is_omission) return step.is_decision;
-  return step.index == decision.index && !step.is_symptom;
+  return step.index == decision.index;
 }
 
 std::string steps_text(const Explanation& told, const TextOptions& options) {
