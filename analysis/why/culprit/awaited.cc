@@ -4,7 +4,6 @@
 // the controllers accept it. Finds the first of these steps that is overdue.
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include <fmt/format.h>
 
@@ -16,19 +15,15 @@ namespace {
 
 using namespace history;
 
-class WaitsReader : public Reader {
+class WaitsReader : public FaultAwareReader {
  public:
-  using Reader::Reader;
+  using FaultAwareReader::FaultAwareReader;
+  using FaultAwareReader::on;
 
   void on(const NodeStarted&) { machines_[node()] = {.is_up = true, .since = index_}; }
   void on(const NodeCrashed&) { machines_[node()] = {.is_up = false, .since = index_}; }
   void on(const NodeStopped&) { machines_[node()] = {.is_up = false, .since = index_}; }
   void on(const BrokerDecided& event) { brokers_[event.broker] = event.state; }
-  void on(const FaultInjected& event) { faults_.insert(event.fault); }
-  void on(const FaultHealed& event) {
-    faults_.erase(event.fault);
-    healed_ = index_;
-  }
 
   void on(const PartitionDecided& event) {
     Partition& partition = partitions_[id_of(event)];
@@ -65,7 +60,7 @@ class WaitsReader : public Reader {
       if (std::optional<Decision> step = awaited_in(own->second)) return step;
     std::optional<Decision> oldest;
     for (const auto& [id, partition] : partitions_) {
-      std::optional<Decision> step = faults_.empty() ? awaited_in(partition) : std::nullopt;
+      std::optional<Decision> step = has_faults() ? std::nullopt : awaited_in(partition);
       if (step && (!oldest || step->index < oldest->index)) oldest = std::move(step);
     }
     return oldest;
@@ -167,8 +162,8 @@ class WaitsReader : public Reader {
     const std::optional<uint64_t> lacks_since = partition.copies.at(decided.leader).has_since(end);
     const bool is_behind =
         lacks_since && now_ns() - events_.header(*lacks_since).time_ns > kPatienceNs;
-    const bool is_sound = faults_.empty() && machine(follower).is_up && is_active(follower);
-    const uint64_t since = std::max({partition.led_at, machine(follower).since, healed_});
+    const bool is_sound = !has_faults() && machine(follower).is_up && is_active(follower);
+    const uint64_t since = std::max({partition.led_at, machine(follower).since, last_healed()});
     if (is_behind && is_sound)
       return owed(
           std::max(since, *lacks_since), name(follower),
@@ -186,10 +181,10 @@ class WaitsReader : public Reader {
   }
 
   std::optional<Decision> fenced_in_vain(const Partition& partition) const {
-    if (!faults_.empty() || partition.decided.topic.empty()) return std::nullopt;
+    if (has_faults() || partition.decided.topic.empty()) return std::nullopt;
     for (const auto& [node, copy] : partition.copies)
       if (machine(node).is_up && brokers_.contains(node) && !is_active(node))
-        return owed(std::max(machine(node).since, healed_), "controllers",
+        return owed(std::max(machine(node).since, last_healed()), "controllers",
                     fmt::format("do not unfence {}, which is running", name(node)));
     return std::nullopt;
   }
@@ -197,8 +192,6 @@ class WaitsReader : public Reader {
   std::map<int32_t, Machine> machines_;     // by node
   std::map<int32_t, std::string> brokers_;  // their states, by node
   std::map<TopicPartition, Partition> partitions_;
-  std::set<uint32_t> faults_;  // that are active
-  uint64_t healed_ = 0;        // the event at which the last fault ended
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -61,6 +62,27 @@ class Reader {
   const RunEvents& events_;
   uint64_t index_ = 0;
   std::optional<Decision> suspect_;
+};
+
+// A reader that looks for overdue steps, and must know whether a fault explains a wait.
+class FaultAwareReader : public Reader {
+ public:
+  using Reader::Reader;
+
+  void on(const history::FaultInjected& event) { faults_.insert(event.fault); }
+  void on(const history::FaultHealed& event) {
+    faults_.erase(event.fault);
+    last_healed_ = index_;
+  }
+
+ protected:
+  bool has_faults() const { return !faults_.empty(); }
+  // Returns the event at which the last fault ended, or the first event of the run.
+  uint64_t last_healed() const { return last_healed_; }
+
+ private:
+  std::set<uint32_t> faults_;
+  uint64_t last_healed_ = 0;
 };
 
 }  // namespace faultline::why

@@ -3,7 +3,6 @@
 // that its coordinator does not end, or a request that is rejected again and again.
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include <fmt/format.h>
 
@@ -18,10 +17,12 @@ using namespace history;
 
 constexpr int kRefusalsMin = 5;  // fewer are normal while a leader or coordinator changes
 
-class ServiceReader : public Reader {
+class ServiceReader : public FaultAwareReader {
  public:
+  using FaultAwareReader::on;
+
   ServiceReader(const RunEvents& events, const check::Subject& subject)
-      : Reader(events), subject_(subject) {}
+      : FaultAwareReader(events), subject_(subject) {}
 
   std::optional<Decision> search(uint64_t last) {
     for (uint64_t index = 0; index <= last && index < events_.size(); ++index) {
@@ -32,18 +33,13 @@ class ServiceReader : public Reader {
     for (const auto& [key, wait] : waits_) {
       const bool is_refusal = wait.refusals > 0;
       const bool goes_on = wait.refusals >= kRefusalsMin && now_ns() - wait.last_ns < kPatienceNs;
-      if (is_refusal ? !goes_on : !faults_.empty()) continue;
-      const int64_t since_ns = is_refusal ? wait.due_ns : std::max(wait.due_ns, healed_ns_);
+      if (is_refusal ? !goes_on : has_faults()) continue;
+      const int64_t since_ns =
+          is_refusal ? wait.due_ns : std::max(wait.due_ns, events_.header(last_healed()).time_ns);
       if (now_ns() - since_ns < kPatienceNs) continue;
       if (!oldest || wait.step.index < oldest->index) oldest = wait.step;
     }
     return oldest;
-  }
-
-  void on(const FaultInjected& event) { faults_.insert(event.fault); }
-  void on(const FaultHealed& event) {
-    faults_.erase(event.fault);
-    healed_ns_ = now_ns();
   }
 
   void on(const TransactionDecided& event) {
@@ -108,8 +104,6 @@ class ServiceReader : public Reader {
 
   const check::Subject& subject_;
   std::map<std::string, Wait> waits_;  // by what is waiting
-  std::set<uint32_t> faults_;          // that are active
-  int64_t healed_ns_ = 0;
 };
 
 }  // namespace
