@@ -32,12 +32,15 @@ std::string cut(std::string line, size_t columns) {
   return line + "\n";
 }
 
-// The chain only guesses which of its steps decides. A culprit replaces that guess.
+// The chain only guesses which of its steps decides. A culprit replaces that guess if it is in
+// the chain or comes first. A later step elsewhere may only be more damage.
 bool decides(const Explanation& told, const ChainStep& step) {
   if (!told.difference || !told.difference->decision) return step.is_decision;
   const Decision& decision = *told.difference->decision;
   if (!decision.is_wrong || decision.is_omission) return step.is_decision;
-  return step.index == decision.index;
+  const bool is_in_chain = std::ranges::count(told.steps, decision.index, &ChainStep::index) > 0;
+  if (is_in_chain) return step.index == decision.index;
+  return step.is_decision && step.index < decision.index;
 }
 
 std::string steps_text(const Explanation& told, const TextOptions& options) {
