@@ -268,12 +268,15 @@ TEST(Lines, a_million_take_seconds_and_equal_ones_little_room) {
                  "attempts left). Error: NOT_LEADER_OR_FOLLOWER\n"
                : "[2026-05-29 19:41:08,733] INFO [GroupCoordinator 1]: Stabilized group shop "
                  "generation 12 (__consumer_offsets-3) with 4 members (kafka.coordinator.group)\n";
+  // Machines differ in speed, so the limit is relative to hashing the same bytes.
   const std::clock_t begin = std::clock();  // of this process: the machine may be busy
+  ASSERT_NE(std::hash<std::string>()(log), 0u);
+  const std::clock_t passed = std::clock();
   const Understood understood = read_texts({log});
-  const double seconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+  const std::clock_t read = std::clock();
   EXPECT_EQ(understood.facts.size(), 3u);
   EXPECT_EQ(understood.facts.back().more, 99'997u);
-  EXPECT_LT(seconds, 5);
+  EXPECT_LT(static_cast<double>(read - passed) / static_cast<double>(passed - begin), 300);
 }
 
 }  // namespace

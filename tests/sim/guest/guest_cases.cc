@@ -199,16 +199,14 @@ void machine() {
 
 // More calls than the simulator would answer in this time if it had to stop the program for each.
 void thread_numbers() {
-  timespec begin{};
-  timespec end{};
-  clock_gettime(CLOCK_MONOTONIC, &begin);
+  const auto begin = steady_clock::now();
   const int64_t first = syscall(SYS_gettid);
   int64_t equal = 0;
   for (int i = 0; i < 20'000; ++i) equal += syscall(SYS_gettid) == first ? 1 : 0;
-  clock_gettime(CLOCK_MONOTONIC, &end);
+  const auto took = steady_clock::now() - begin;
   say("main thread", first == getpid());
   say("equal", equal);
-  say("at once", end.tv_sec - begin.tv_sec < 1 && syscall(SYS_getppid) == getppid());
+  say("at once", took < milliseconds(1000) && syscall(SYS_getppid) == getppid());
   std::thread([&] { say("another thread", syscall(SYS_gettid) != first); }).join();
   say("error", syscall(SYS_close, -1) == -1 && errno == EBADF);
 }
