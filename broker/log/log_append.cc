@@ -315,6 +315,11 @@ Task<Result<void>> Log::roll_in_turn(Offset base_offset) {
     const Result<void> synced = co_await sync_names(env_.disk, rules_.storage, directory());
     if (!synced) co_return std::unexpected(fence(synced.error(), "flush"));
   }
+  // In a compacted log, recovery cannot tell the lost end of a segment from what compaction has
+  // removed. So a segment must be durable before the next one exists.
+  const bool may_have_gaps = options_.config.is_compacted || options_.was_compacted;
+  if (may_have_gaps && rules_.storage.end_log_at_hole)
+    CO_TRY(co_await flush_up_to(log_end_offset_));
   auto segment = make_segment(base_offset);
   CO_TRY(co_await segment->create_file());
   has_unsynced_names_ = true;

@@ -35,6 +35,23 @@ TEST(Compaction, keeps_the_newest_record_of_each_key) {
   EXPECT_EQ(told.front().start_offset, 0);
 }
 
+// Seed 12270038 of compaction-under-fire: a power loss took the end of one segment and left the
+// next, and recovery took the hole for the work of the cleaner.
+TEST(Compaction, a_segment_is_durable_before_the_next_one_begins) {
+  CompactedLog story;
+  story.fill(200);
+  Offset flushed = 0;
+  int segments = 0;
+  for (const auto& event : story.storage.probe.events) {
+    if (event.kind == history::LogFlushed::kType.id)
+      flushed = decode_event<history::LogFlushed>(event.payload.view())->end_offset;
+    if (event.kind != history::LogFile::kType.id) continue;
+    EXPECT_EQ(flushed, decode_event<history::LogFile>(event.payload.view())->base_offset);
+    ++segments;
+  }
+  EXPECT_GT(segments, 5);
+}
+
 TEST(Compaction, leaves_the_newest_segment_and_comes_again_when_enough_is_new) {
   CompactedLog story;
   story.fill(200);
