@@ -191,8 +191,9 @@ BatchOutcome PartitionCore::on_answer(const ProducerRules& rules, uint64_t id, K
     const bool is_blocked = is_oldest(batch) && !older_waits;
     if (is_blocked) needs_new_epoch_ = true;
     // A broker would recognize the newest batch.
-    const bool is_absent =
-        !batch.is_part_in_doubt && (batch.ordinal == last_ordinal_ || batch.is_behind_gap);
+    const bool may_arrive = batch.was_lost && batch.is_behind_lost && !batch.is_behind_gap;
+    const bool is_absent = !batch.is_part_in_doubt && !may_arrive &&
+                           (batch.ordinal == last_ordinal_ || batch.is_behind_gap);
     if (is_absent || !rules.safety.give_up_batch_in_doubt) batch.is_in_doubt = false;
     may_retry = !is_blocked || !batch.is_in_doubt;
   }
@@ -214,6 +215,7 @@ BatchOutcome PartitionCore::give_up(const ProducerRules& rules, const CoreBatch&
     needs_new_epoch_ = true;
     const auto note_gap = [&](CoreBatch& other) {
       other.is_behind_gap |= !batch.is_in_doubt && other.ordinal > batch.ordinal;
+      other.is_behind_lost |= batch.was_lost && other.ordinal > batch.ordinal;
     };
     std::ranges::for_each(queue_, note_gap);
     std::ranges::for_each(in_flight_, note_gap);
@@ -284,7 +286,7 @@ void PartitionCore::on_new_epoch() {
   for (CoreBatch& batch : queue_) {
     batch.base_sequence = -1;
     batch.is_part_in_doubt = false;
-    batch.is_behind_gap = false;
+    batch.is_behind_gap = batch.is_behind_lost = false;
   }
 }
 

@@ -27,7 +27,10 @@ struct CoreBatch {
   bool is_in_doubt = false;    // may be in the log under its present sequence
   bool was_lost = false;       // an earlier attempt may have been appended, or may still be
   bool is_behind_gap = false;  // an earlier batch is missing: brokers reject its sequence number
-  bool has_expired = false;    // reported as kUnknown while it was in flight
+  // An earlier batch was given up, but a lost attempt of it may still arrive. If an attempt of this
+  // one was lost, too, it may follow, whatever the broker says now.
+  bool is_behind_lost = false;
+  bool has_expired = false;  // reported as kUnknown while it was in flight
   // It may be in the log as part of a larger batch. A broker would not recognize it by this part.
   bool is_part_in_doubt = false;
 

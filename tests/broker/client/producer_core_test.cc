@@ -290,6 +290,20 @@ TEST_F(ProducerCore, a_restarted_broker_knows_only_the_newest_batch_again) {
   EXPECT_TRUE(core.needs_new_epoch());
 }
 
+// Seed 12280556 of failover-storm: the first attempts of both batches arrive after the rejections.
+TEST_F(ProducerCore, a_batch_is_not_sent_under_a_new_epoch_while_lost_attempts_may_arrive) {
+  introduce();
+  add(2);
+  take();
+  take();
+  EXPECT_EQ(answer(2, KafkaError::kNetworkException), BatchOutcome::kPending);
+  EXPECT_EQ(answer(3, KafkaError::kNetworkException), BatchOutcome::kPending);
+  EXPECT_EQ(take(kFirst, kLater), 2u);
+  EXPECT_EQ(answer(2, KafkaError::kOutOfOrderSequenceNumber), BatchOutcome::kUnknown);
+  EXPECT_EQ(take(kFirst, kLater), 3u);
+  EXPECT_EQ(answer(3, KafkaError::kOutOfOrderSequenceNumber), BatchOutcome::kUnknown);
+}
+
 // Found by the scenario swarm, seed 55: each rejection was blamed on the batch in front, which was
 // waiting for the new epoch itself, until delivery.timeout.ms.
 TEST_F(ProducerCore, a_batch_in_doubt_does_not_wait_for_one_that_awaits_the_new_epoch) {
