@@ -133,8 +133,9 @@ class Consumer final : private GroupReader {
     int32_t nearest = -1;
     Instant nearest_until{};
     std::optional<Fetched> fetched;
-    int failures = 0;      // consecutive; each starts a backoff
-    Instant not_before{};  // the end of the backoff
+    int failures = 0;            // consecutive; each starts a backoff
+    bool has_looked_up = false;  // its leader, since the last of them
+    Instant not_before{};        // the end of the backoff
   };
   // A fetch session (KIP-227): the leader remembers the partitions, and requests name only changes.
   struct Session {

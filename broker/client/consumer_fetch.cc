@@ -69,7 +69,9 @@ Consumer::Asked Consumer::next_question(const TopicPartition& id, const Assigned
                           config_.safety.begin_where_group_is;
   const PartitionLeader* known = cluster_.known_leader(id.topic, id.partition);
   // The lookup may hang on a broker that is cut off. That must not stop partitions that work.
-  if (known == nullptr && assigned.failures == 0 && env_.clock.now() >= lookup_due_)
+  // Nor must metadata that expires while the leader answers for other partitions.
+  const bool may_work = assigned.failures == 0 || assigned.has_looked_up;
+  if (known == nullptr && may_work && env_.clock.now() >= lookup_due_)
     known = cluster_.last_known_leader(id.topic, id.partition);
   if (asks_group || known == nullptr) {
     part.leader = asks_group ? kItsGroup : kAnyBroker;
@@ -125,7 +127,10 @@ void Consumer::on_failure(std::span<const Asked> parts, const Error& error) {
   if (failures == 0) return;
   const Instant until = env_.clock.now() + cluster_.backoff(failures);
   for (const Asked& part : parts)
-    if (Assigned* const assigned = still_wanted(part)) assigned->not_before = until;
+    if (Assigned* const assigned = still_wanted(part)) {
+      assigned->not_before = until;
+      assigned->has_looked_up = false;
+    }
 }
 
 Task<Result<void>> Consumer::find_leaders(std::span<const Asked> parts) {
@@ -139,7 +144,10 @@ Task<Result<void>> Consumer::find_leaders(std::span<const Asked> parts) {
   }
   std::vector<Asked> without;
   for (const Asked& part : parts)
-    if (cluster_.known_leader(part.id.topic, part.id.partition) == nullptr) without.push_back(part);
+    if (cluster_.last_known_leader(part.id.topic, part.id.partition) == nullptr)
+      without.push_back(part);
+    else if (Assigned* const assigned = still_wanted(part))
+      assigned->has_looked_up = true;
   if (!without.empty()) on_failure(without, Error(ErrorCode::kNotFound, "leader"));
   co_return Result<void>{};
 }
