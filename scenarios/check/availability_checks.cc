@@ -75,6 +75,12 @@ void AvailabilityChecks::on(const Moment& moment, const history::PartitionDecide
   const auto found = partitions_.find(id);
   if (found == partitions_.end()) return;
   const history::PartitionDecided& before = found->second.decided;
+  // What a replica lagged behind while it was not in sync does not count.
+  for (const int32_t member : event.in_sync) {
+    if (std::ranges::count(before.in_sync, member) > 0) continue;
+    ends_.erase({id, member});
+    watermarks_.erase({id, member});
+  }
   if (event.leader < 0) lose_leader(id, moment.header.time_ns);
   if (event.leader >= 0 && event.leader != before.leader) count_check(leaderless_.erase(id));
   if (event.partition_epoch < before.partition_epoch) replicas_.erase(id);  // a new topic

@@ -179,7 +179,13 @@ class ProgressChecker final : public MembersChecker {
   void on(const Moment& moment, const history::Polled& event) {
     const Members::Member* member = members().find(moment);
     if (member == nullptr || event.records.empty()) return;
-    reach(moment, {member->group, {event.topic, event.partition}}, event.records.back().offset + 1);
+    const Place place{member->group, {event.topic, event.partition}};
+    const Offset end = event.records.back().offset + 1;
+    reach(moment, place, end);
+    // After a rebalance, a member may first read again what another one has read.
+    Offset& own = reached_by_[{reader_of(moment), place}];
+    if (end > own) advanced_ns_[place] = moment.header.time_ns;
+    own = std::max(own, end);
   }
   void on(const Moment& moment, const history::RunEnded& event) {
     const bool is_complete = event.reason == history::RunEnded::kDone;
@@ -299,6 +305,7 @@ class ProgressChecker final : public MembersChecker {
   std::map<TopicPartition, std::deque<Acked>> acked_;
   std::map<TopicPartition, int32_t> leaders_;  // the latest; none: there is only one broker
   std::map<Place, Offset> reached_;
+  std::map<std::pair<Reader, Place>, Offset> reached_by_;
   std::map<TopicPartition, Offset> stable_;  // the last stable offset in replies to readers
   bool may_hang_ = false;                    // any transaction: coordinators have lost records
   std::set<TopicPartition> lost_;            // partitions that have lost records

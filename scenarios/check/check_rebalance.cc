@@ -13,8 +13,8 @@ namespace {
 
 class RebalanceChecker final : public PropertyChecker {
  public:
-  RebalanceChecker(const GroupPace& pace, const LostJoins& joins)
-      : PropertyChecker("Gp5"), pace_(pace), joins_(joins) {}
+  RebalanceChecker(const GroupPace& pace, const LostJoins& joins, const Reachability& reach)
+      : PropertyChecker("Gp5"), pace_(pace), joins_(joins), reach_(reach) {}
 
   void on(const Moment& moment, const history::TailStarted& event) {
     is_tail_ = true;
@@ -25,11 +25,6 @@ class RebalanceChecker final : public PropertyChecker {
     for (auto& [reader, waiting] : waiting_)
       waiting.since_ns = now_ns + std::min(now_ns - waiting.since_ns, bound_ns_);
     look_again();
-  }
-  // On a half-open connection a follower waits for half a minute (replica.socket.timeout.ms) for a
-  // reply that cannot come, and a coordinator cannot store anything meanwhile.
-  void on(const Moment& moment, const history::FaultInjected& event) {
-    if (event.what == "half_open") stalled_until_ns_ = moment.header.time_ns + 30'000'000'000;
   }
   // A member that is rejected joins again: it has been waiting since its first attempt.
   void on(const Moment& moment, const history::GroupJoining& event) {
@@ -87,8 +82,9 @@ class RebalanceChecker final : public PropertyChecker {
     look_again();
   }
   int64_t deadline(const Waiting& waiting) const {
-    // The other members join only when they have finished their work.
-    return std::max(waiting.since_ns, stalled_until_ns_) + waiting.session_ns + bound_ns_ +
+    // A coordinator cannot store anything while its followers wait on dead connections. The other
+    // members join only when they have finished their work.
+    return std::max(waiting.since_ns, reach_.unnoticed_until()) + waiting.session_ns + bound_ns_ +
            pace_.work_ns;
   }
   void look_again() {
@@ -104,9 +100,9 @@ class RebalanceChecker final : public PropertyChecker {
 
   const GroupPace pace_;
   const LostJoins& joins_;
+  const Reachability& reach_;
   bool is_tail_ = false;
   int64_t bound_ns_ = 0;
-  int64_t stalled_until_ns_ = 0;
   int64_t next_look_ns_ = INT64_MAX;
   std::map<Reader, Waiting> waiting_;
 };
@@ -114,8 +110,9 @@ class RebalanceChecker final : public PropertyChecker {
 }  // namespace
 
 std::unique_ptr<PropertyChecker> make_rebalance_checker(EventBus& bus, const GroupPace& pace,
-                                                        const LostJoins& joins) {
-  return subscribed<RebalanceChecker>(bus, pace, joins);
+                                                        const LostJoins& joins,
+                                                        const Reachability& reach) {
+  return subscribed<RebalanceChecker>(bus, pace, joins, reach);
 }
 
 }  // namespace faultline::check

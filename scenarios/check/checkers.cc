@@ -75,7 +75,8 @@ std::unique_ptr<Checker> make_leader_reads(EventBus& bus, const Sources& sources
 }
 
 std::unique_ptr<Checker> make_group_checks(EventBus& bus, const Sources& sources) {
-  return subscribed<GroupChecks>(bus, bus, sources.options.pace, sources.transactions);
+  return subscribed<GroupChecks>(bus, bus, sources.options.pace, sources.transactions,
+                                 sources.reach);
 }
 
 std::unique_ptr<Checker> make_transaction_checks(EventBus& bus, const Sources& sources) {

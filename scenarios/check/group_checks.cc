@@ -3,14 +3,15 @@
 
 namespace faultline::check {
 
-GroupChecks::GroupChecks(EventBus& bus, const GroupPace& pace, const OpenTransactions& transactions)
+GroupChecks::GroupChecks(EventBus& bus, const GroupPace& pace, const OpenTransactions& transactions,
+                         const Reachability& reach)
     : joins_(pace.join_wait_ns) {
   bus.subscribe(joins_);
   checkers_.push_back(make_ownership_checker(bus));
   checkers_.push_back(make_assignment_checker(bus));
   checkers_.push_back(make_commits_checker(bus));
   checkers_.push_back(make_resumption_checker(bus));
-  checkers_.push_back(make_rebalance_checker(bus, pace, joins_));
+  checkers_.push_back(make_rebalance_checker(bus, pace, joins_, reach));
   checkers_.push_back(make_skipping_checker(bus));
   checkers_.push_back(make_progress_checker(bus, pace, transactions, joins_));
   checkers_.push_back(make_forward_checker(bus));

@@ -10,6 +10,7 @@
 #include "scenarios/check/checker.h"
 #include "scenarios/check/lost_joins.h"
 #include "scenarios/check/open_transactions.h"
+#include "scenarios/check/reachability.h"
 
 namespace faultline::check {
 
@@ -33,7 +34,8 @@ std::unique_ptr<PropertyChecker> make_commits_checker(EventBus& bus);
 std::unique_ptr<PropertyChecker> make_resumption_checker(EventBus& bus);
 // Gp5: after the faults, each rebalance completes.
 std::unique_ptr<PropertyChecker> make_rebalance_checker(EventBus& bus, const GroupPace& pace,
-                                                        const LostJoins& joins);
+                                                        const LostJoins& joins,
+                                                        const Reachability& reach);
 // Gp6: no record is skipped: a group commits only what it has read.
 std::unique_ptr<PropertyChecker> make_skipping_checker(EventBus& bus);
 // Gp7: each partition has a reader, which reaches its end in time.
@@ -47,8 +49,9 @@ std::unique_ptr<PropertyChecker> make_windows_checker(EventBus& bus);
 
 class GroupChecks final : public Checker {
  public:
-  // `transactions` must receive each event first.
-  GroupChecks(EventBus& bus, const GroupPace& pace, const OpenTransactions& transactions);
+  // `transactions` and `reach` must receive each event first.
+  GroupChecks(EventBus& bus, const GroupPace& pace, const OpenTransactions& transactions,
+              const Reachability& reach);
 
   // The run has a group.
   template <class Event>

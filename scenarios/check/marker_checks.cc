@@ -83,7 +83,7 @@ void MarkerChecks::on(const Moment& moment, const Logged& event) {
 }
 
 void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& event) {
-  if (event.progress == history::TransactionDecided::kLoaded && is_outdated(moment, event)) return;
+  if (is_outdated(moment, event)) return;
   if (event.progress == history::TransactionDecided::kWriting &&
       event.phase.starts_with("Complete"))
     judge_markers(moment, event);
@@ -91,17 +91,24 @@ void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& e
       event.progress != history::TransactionDecided::kLoaded)
     return;
   constexpr int64_t kNsPerMs = 1'000'000;
-  decisions_[event.producer_id] = {
-      event.id,        event.phase, event.epoch, moment.header.time_ns, event.timeout_ms * kNsPerMs,
-      moment.header.id};
+  decisions_[event.producer_id] = {event.id,
+                                   event.phase,
+                                   event.epoch,
+                                   moment.header.time_ns,
+                                   event.timeout_ms * kNsPerMs,
+                                   moment.header.id,
+                                   moment.header.node};
   if (event.phase.starts_with("Complete")) judge_complete(moment, event);
 }
 
 bool MarkerChecks::is_outdated(const Moment& moment,
                                const history::TransactionDecided& event) const {
   const auto known = decisions_.find(event.producer_id);
-  return known != decisions_.end() && event.epoch < known->second.epoch &&
-         replaced_.contains(moment.header.node);
+  if (known == decisions_.end() || !replaced_.contains(moment.header.node)) return false;
+  // It may load an old log, or learn late of a commit that its successor has read already.
+  return event.progress == history::TransactionDecided::kLoaded
+             ? event.epoch < known->second.epoch
+             : known->second.node != moment.header.node;
 }
 
 void MarkerChecks::judge_complete(const Moment& moment, const history::TransactionDecided& event) {

@@ -42,6 +42,7 @@ class MarkerChecks final : public Checker {
     int64_t since_ns = 0;
     int64_t timeout_ns = 0;
     EventId event = 0;
+    int32_t node = -1;
   };
 
   // Returns whether a replaced coordinator has loaded a state that its successor has left behind.

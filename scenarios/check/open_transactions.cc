@@ -38,6 +38,9 @@ void OpenTransactions::on(const Moment& moment, const history::LogTruncated& eve
 void OpenTransactions::on(const Moment& moment, const history::LogRecovered& event) {
   const LogKey key{moment.header.node, {event.topic, event.partition}};
   cut(key, event.end_offset);
+  // A restarted node leads only when it is elected again, and may have lost markers.
+  const auto leader = leaders_.find(key.second);
+  if (leader != leaders_.end() && leader->second.node == key.first) leader->second.node = -1;
   Log& log = logs_[key];
   if (log.mark + 1 == event.end_offset)
     std::erase_if(log.open, [&](const auto& each) { return each.producer == log.marked; });

@@ -16,6 +16,11 @@ constexpr int64_t kReconnectNs = 1'000'000'000;  // reconnect.backoff.max.ms
 constexpr std::pair<int32_t, int32_t> kEverywhere{-1, -1};
 constexpr int32_t kNobody = -1;
 
+// If the network has other faults, a reset may get lost.
+bool is_unnoticed(std::string_view fault, int other_faults) {
+  return fault == "half_open" || (fault == "connection_reset" && other_faults > 0);
+}
+
 }  // namespace
 
 void Reachability::each_place(uint32_t fault, auto&& change) {
@@ -27,6 +32,8 @@ void Reachability::each_place(uint32_t fault, auto&& change) {
 
 void Reachability::on(const Moment& moment, const history::FaultInjected& event) {
   each_place(event.fault, [&](Place& place) {
+    if (is_unnoticed(event.what, place.faults))
+      unnoticed_ns_ = moment.header.time_ns + kUnnoticedNs;
     if (place.faults++ == 0) place.begun_ns = moment.header.time_ns;
     place.struck_ns = moment.header.time_ns;
   });
@@ -35,10 +42,8 @@ void Reachability::on(const Moment& moment, const history::FaultInjected& event)
 void Reachability::on(const Moment& moment, const history::FaultHealed& event) {
   each_place(event.fault, [&](Place& place) {
     place.faults = std::max(0, place.faults - 1);
-    // If the network has another fault, the reset itself may get lost.
-    const bool is_unnoticed =
-        event.what == "half_open" || (event.what == "connection_reset" && place.faults > 0);
-    end_trouble(place, moment.header.time_ns, is_unnoticed ? kUnnoticedNs : 0);
+    end_trouble(place, moment.header.time_ns,
+                is_unnoticed(event.what, place.faults) ? kUnnoticedNs : 0);
   });
 }
 

@@ -44,6 +44,8 @@ class Reachability {
   // Returns until when a client may wait for a reply of the node that will never come: the node, or
   // the link to it, failed without closing the connection.
   int64_t unanswered_until(int32_t client, int32_t node) const;
+  // Returns until when any node may wait on a connection that is dead without its knowledge.
+  int64_t unnoticed_until() const { return unnoticed_ns_; }
 
  private:
   // A machine, or the link between two.
@@ -70,6 +72,7 @@ class Reachability {
   int32_t controller_ = -1;
   int32_t controller_epoch_ = -1;
   int64_t elected_ns_ = 0;
+  int64_t unnoticed_ns_ = 0;
 };
 
 }  // namespace faultline::check

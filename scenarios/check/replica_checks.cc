@@ -72,8 +72,8 @@ void ReplicaChecks::on(const Moment& moment, const history::LogTruncated& event)
 }
 
 // Each replica compacts its log by itself, so the logs may differ there from then on.
-void ReplicaChecks::on(const Moment&, const history::LogCompacted& event) {
-  partitions_[{event.topic, event.partition}].forget_before(event.end_offset);
+void ReplicaChecks::on(const Moment& moment, const history::LogCompacted& event) {
+  partitions_[{event.topic, event.partition}].compact(moment.header.node, event);
 }
 
 // A replica need not have what its leader has deleted.

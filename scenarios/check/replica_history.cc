@@ -24,12 +24,24 @@ void cut_batches(std::deque<Batch>& batches, Offset end) {
 void ReplicaHistory::append(int32_t node, const Batch& batch) {
   cut(node, batch.base_offset);
   Batches& log = logs_[node];
-  log.push_back(batch);
+  const auto original = originals_.find({batch.base_offset, batch.crc});
+  log.push_back(original == originals_.end() ? batch : original->second);
+}
+
+void ReplicaHistory::compact(int32_t node, const history::LogCompacted& event) {
+  const Batches& log = logs_[node];
+  for (const Batch& left : event.left) {
+    const auto original = at_offset(log, left.base_offset);
+    if (original != log.end() && original->last_offset == left.last_offset && *original != left)
+      originals_[{left.base_offset, left.crc}] = *original;
+  }
+  forget_before(event.end_offset);
 }
 
 void ReplicaHistory::cut(int32_t node, Offset end) {
   cut_batches(logs_[node], end);
   compared_[node] = std::min(compared_[node], end);
+  if (watermark_of(node) > end) watermarks_[node] = end;
 }
 
 Offset ReplicaHistory::end_of(int32_t node) const {
@@ -67,6 +79,8 @@ Offset ReplicaHistory::parting_of(int32_t one, int32_t other) const {
   for (auto batch = log->second.rbegin(); batch != log->second.rend(); ++batch) {
     const auto same = at_offset(others->second, batch->base_offset);
     if (same == others->second.end()) continue;  // the other log ends before it
+    // The other log was copied after compaction had removed this batch.
+    if (same->base_offset > batch->last_offset && batch->last_offset < committed_from_) continue;
     // Equal batches may follow different ones: a retry can get the same offset from two leaders.
     if (*same == *batch && batch->base_offset < committed_end_) break;
     if (*same != *batch) parting = std::min(same->base_offset, batch->base_offset);
@@ -109,6 +123,7 @@ void ReplicaHistory::forget(int32_t node) {
 
 void ReplicaHistory::begin_anew() {
   committed_.clear();
+  originals_.clear();
   committed_from_ = committed_end_ = 0;
   watermarks_.clear();
   leaders.clear();

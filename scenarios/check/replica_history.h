@@ -22,6 +22,8 @@ class ReplicaHistory {
 
   void append(int32_t node, const history::Batch& batch);
   void cut(int32_t node, Offset end);
+  // A follower that copies a compacted batch is taken to have the original.
+  void compact(int32_t node, const history::LogCompacted& event);
   Offset end_of(int32_t node) const;
   Offset watermark_of(int32_t node) const;
   // Returns how many batches of the other node's log lie beyond the end of this node's log.
@@ -90,6 +92,7 @@ class ReplicaHistory {
   std::map<int32_t, Batches> logs_;       // by node
   std::map<int32_t, Offset> watermarks_;  // by node
   std::map<int32_t, Offset> compared_;    // by node: its log has been compared up to here
+  std::map<std::pair<Offset, uint32_t>, history::Batch> originals_;  // by compacted offset and CRC
   Batches committed_;
   Offset committed_from_ = 0;  // older ones are forgotten
   Offset committed_end_ = 0;   // end of all of them, forgotten ones included

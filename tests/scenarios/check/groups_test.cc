@@ -453,6 +453,20 @@ TEST(GroupCheckers, Gp5_gives_followers_time_to_miss_a_dead_connection) {
   }
 }
 
+// Seed 12270575 of failover-storm: the partition swallows the reset.
+TEST(GroupCheckers, Gp5_gives_followers_time_to_miss_a_lost_reset) {
+  for (const bool is_lost : {false, true}) {
+    GroupStory story;
+    story.tell(4, history::GroupJoining{"g", "m4", 100});
+    if (is_lost) story.tell(Story::kBroker, history::FaultInjected{1, "partition", ""});
+    story.tell(Story::kBroker, history::FaultInjected{2, "connection_reset", ""});
+    story.tail();
+    story.time_ns += 25'000'000'000;
+    story.assign(4, 2, {0});
+    EXPECT_EQ(story.end().property("Gp5")->violations > 0, !is_lost);
+  }
+}
+
 // Nothing tells the client of m4 that its request was lost, until its own timeout ends. This
 // excuses neither a member that stays away after that, nor one whose coordinator is running.
 TEST(GroupCheckers, Gp5_and_Gp7_give_a_client_time_to_miss_a_lost_join) {

@@ -8,6 +8,7 @@
 #include "broker/history/compaction.h"
 #include "broker/history/operations.h"
 #include "broker/history/quorum.h"
+#include "scenarios/check/replica_history.h"
 #include "tests/scenarios/check/story.h"
 
 namespace faultline::check {
@@ -49,6 +50,28 @@ struct ClusterStory : Story {
     client_ack(send_id, offset);
   }
 };
+
+// Seed 12270213 of swarm-everything: node 2 copies the batches that compaction has left on node 1.
+TEST(ReplicaHistory, a_compacted_copy_does_not_part_from_its_original) {
+  ReplicaHistory copies;
+  for (const history::Batch& batch : {history::Batch{0, 0, 10}, {1, 4, 11}, {5, 5, 12}})
+    copies.append(1, batch);
+  copies.compact(1, {"orders", 0, 0, 5, {{1, 4, 99}}, {100}});
+  copies.append(2, {1, 4, 99});
+  copies.append(2, {5, 5, 12});
+  EXPECT_GT(copies.parting_of(2, 1), 5);
+  EXPECT_GT(copies.parting_of(1, 2), 5);
+  copies.append(3, {1, 4, 98});
+  EXPECT_EQ(copies.parting_of(3, 1), 1);
+}
+
+// Seed 12270431 of failover-storm.
+TEST(ReplicaHistory, a_truncation_lowers_the_high_watermark) {
+  ReplicaHistory copies;
+  copies.learn_watermark(1, 74);
+  copies.cut(1, 60);
+  EXPECT_EQ(copies.watermark_of(1), 60);
+}
 
 TEST(Replicas, are_content_when_a_tail_that_nobody_was_promised_is_replaced) {
   ClusterStory story;

@@ -408,6 +408,18 @@ TEST(TransactionCheckers, T5_and_T7_expect_no_end_of_a_transaction_whose_marker_
   }
 }
 
+// Seed 12270446 of swarm-everything: the marker is on the other replicas.
+TEST(TransactionCheckers, T5_does_not_judge_a_restarted_leader_before_its_election) {
+  TransactionStory story;
+  story.lead(Story::kBroker, 1, 0);
+  story.log(Story::kBroker, "begun", 0, -1);
+  story.tell(Story::kBroker, history::LogRecovered{"orders", 0, 0, 2});
+  story.decide("Ongoing");
+  story.decide("PrepareAbort");
+  story.decide("CompleteAbort");
+  EXPECT_EQ(static_cast<Story&>(story).end().property("T5")->violations, 0U);
+}
+
 // The next leader might lack the marker.
 TEST(TransactionCheckers, T5_trips_on_an_end_whose_marker_is_not_committed) {
   for (const Offset committed : {2, 3}) {
