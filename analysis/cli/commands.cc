@@ -243,6 +243,11 @@ void add_traces(CLI::App& app, Parsed& parsed) {
       ->add_option("--columns", parsed.events.columns,
                    "Write the events to this folder for NumPy, with one .npy file per field")
       ->excludes(json);
+  events
+      ->add_flag("--requests", parsed.events.requests,
+                 "Print the requests and responses between the nodes instead; --kind then names an "
+                 "API, such as Produce")
+      ->excludes("--columns");
 
   CLI::App* diff = app.add_subcommand("diff", "Find the first event in which two runs differ");
   diff->add_option("A", parsed.diff.left, "A recorded run")->required();

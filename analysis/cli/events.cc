@@ -4,6 +4,7 @@
 
 #include "analysis/cli/event_columns.h"
 #include "analysis/cli/files.h"
+#include "analysis/cli/requests.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/why/recorded_run.h"
 #include "broker/log/dump.h"
@@ -61,6 +62,7 @@ Exit events(const EventsOptions& options, const Console& console) {
       return Exit::kBadUsage;
     }
   }
+  if (options.requests) return print_requests(*run, selection, options.json, console);
   if (!options.kind.empty() && sim::kinds_named(*run, options.kind).empty()) {
     console.complain(fmt::format("faultline: {} has no events of kind {}; its kinds are",
                                  options.run, options.kind));

@@ -17,6 +17,7 @@ struct EventsOptions {
   std::string node;
   std::string kind;
   std::string columns;  // folder for NumPy arrays; empty: print the events
+  bool requests = false;
   bool json = false;
 };
 Exit events(const EventsOptions& options, const Console& console);

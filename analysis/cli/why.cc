@@ -80,8 +80,15 @@ void add_difference(const sim::RunFile& run, uint64_t runs_max,
     return symptom ? symptom::felt(*symptom, *scenario, result).empty()
                    : !search::violates(result.report, told.property_id);
   };
-  told.difference =
-      why::find_difference(run, *scenario, {told.finding, told.violations, shown->index}, search);
+  why::Failure failure{told.finding, told.violations, shown->index};
+  if (!told.violations.empty()) {
+    Result<why::Traffic> traffic = why::traffic_of(run);
+    if (traffic)
+      failure.traffic = std::move(*traffic);
+    else
+      told.remarks.push_back("Requests were not examined: " + traffic.error().detail + ".");
+  }
+  told.difference = why::find_difference(run, *scenario, failure, search);
 }
 
 // Simulates other futures from several moments of the run, to see when the failure became likely.

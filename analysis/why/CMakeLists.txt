@@ -1,14 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 faultline_library(
   faultline_why
-  SRCS chain.cc chain_machines.cc chain_members.cc chain_replicas.cc difference.cc disk_view.cc explain.cc nearest_run.cc recorded_run.cc replica_cause.cc replica_view.cc run_events.cc stall.cc
+  SRCS chain.cc chain_machines.cc chain_members.cc chain_replicas.cc disk_view.cc explain.cc recorded_run.cc replica_cause.cc replica_view.cc run_events.cc stall.cc
        why_text.cc words.cc
-       culprit/awaited.cc culprit/controllers.cc culprit/coordinators.cc culprit/culprit.cc culprit/decisions.cc culprit/unserved.cc
-       culprit/writes.cc
-  HDRS chain.h culprit/culprit.h culprit/decisions.h culprit/reader.h culprit/suspects.h
-       difference.h disk_view.h explain.h nearest_run.h recorded_run.h replica_cause.h replica_view.h run_events.h stall.h why_text.h words.h
+  HDRS chain.h culprit/culprit.h culprit/decisions.h difference.h disk_view.h explain.h nearest_run.h recorded_run.h replica_cause.h replica_view.h run_events.h stall.h
+       traffic.h why_text.h words.h
   DEPS faultline_base faultline_env faultline_scenario_schema faultline_scenarios faultline_check
        faultline_outcome faultline_trace faultline_disk faultline_net faultline_server)
+# Apart from the above, because the pages for the browser do not need it.
+faultline_library(
+  faultline_culprit
+  SRCS difference.cc nearest_run.cc traffic.cc
+       culprit/attempts.cc culprit/awaited_clients.cc culprit/awaited_coordinators.cc culprit/awaited_partitions.cc culprit/classic_groups.cc
+       culprit/cluster_state.cc culprit/consumer_groups.cc culprit/controllers.cc culprit/coordinators.cc culprit/culprit.cc culprit/decisions.cc
+       culprit/detective.cc culprit/fetches.cc culprit/in_sync_sets.cc culprit/metadata.cc culprit/offsets.cc culprit/producers.cc
+       culprit/share_groups.cc culprit/transactions.cc culprit/votes.cc culprit/writes.cc
+  HDRS culprit/attempts.h culprit/cluster_state.h culprit/detective.h culprit/reader.h culprit/suspects.h
+  DEPS faultline_registry faultline_why faultline_wire)
 if(NOT FAULTLINE_WASM)
   faultline_library(faultline_model_runs SRCS model_run.cc HDRS model_run.h DEPS faultline_shell_text faultline_specs faultline_why)
 endif()

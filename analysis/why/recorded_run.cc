@@ -62,16 +62,10 @@ Result<scenarios::Scenario> scenario_of(const sim::RunFile& run, const std::stri
   return std::move(parsed.scenario);
 }
 
-Result<sim::RunFile> with_events(sim::RunFile run, const scenarios::ApplicationHost* host) {
-  if (run.is_complete()) return run;
-  TRY_ASSIGN(scenarios::Scenario scenario, scenario_of(run, "the recorded scenario"));
-  scenario.host = host;
-  if (std::string why = scenarios::why_no_applications(scenario); !why.empty())
-    return fail(ErrorCode::kDenied, std::move(why));
+Result<sim::RunFile> repeat(const sim::RunFile& run, const scenarios::Scenario& scenario,
+                            scenarios::RunOptions options) {
   const std::optional<scenarios::Branch> branch = branch_of(run);
-  scenarios::RunOptions options;
   options.seed = run.info.seed;
-  options.keep_events = true;
   const bool has_choices = scenario.schedule == scenarios::Schedule::kRandom && !branch;
   if (has_choices && !run.choices.empty()) options.choices = run.choices;
   scenarios::RunResult result = branch ? scenarios::run_branch(scenario, options, *branch)
@@ -82,6 +76,17 @@ Result<sim::RunFile> with_events(sim::RunFile run, const scenarios::ApplicationH
                                          "; with this program, the same seed gives a different "
                                          "run");
   return again;
+}
+
+Result<sim::RunFile> with_events(sim::RunFile run, const scenarios::ApplicationHost* host) {
+  if (run.is_complete()) return run;
+  TRY_ASSIGN(scenarios::Scenario scenario, scenario_of(run, "the recorded scenario"));
+  scenario.host = host;
+  if (std::string why = scenarios::why_no_applications(scenario); !why.empty())
+    return fail(ErrorCode::kDenied, std::move(why));
+  scenarios::RunOptions options;
+  options.keep_events = true;
+  return repeat(run, scenario, options);
 }
 
 }  // namespace faultline::why

@@ -21,6 +21,11 @@ std::optional<scenarios::Branch> branch_of(const sim::RunFile& run);
 // Runs a scenario and keeps all events. The verdict is in info.verdict.
 sim::RunFile record_run(const scenarios::Scenario& scenario, const scenarios::RunOptions& options);
 
+// Repeats a run of `scenario` with its seed and choices, and otherwise with these options. Fails
+// with kCorrupt if the run differs from the recorded one in this build.
+Result<sim::RunFile> repeat(const sim::RunFile& run, const scenarios::Scenario& scenario,
+                            scenarios::RunOptions options);
+
 // Restores the events of a run whose file lacks some, by repeating it. `host` starts its
 // applications, if it has any. Fails with kInvalidArgument if the scenario is not valid in this
 // build, with kDenied if an application may not start, and with kCorrupt if the run differs from

@@ -37,9 +37,11 @@ std::string cut(std::string line, size_t columns) {
 bool decides(const Explanation& told, const ChainStep& step) {
   if (!told.difference || !told.difference->decision) return step.is_decision;
   const Decision& decision = *told.difference->decision;
-  if (!decision.is_wrong || decision.is_omission) return step.is_decision;
-  const bool is_in_chain = std::ranges::count(told.steps, decision.index, &ChainStep::index) > 0;
-  if (is_in_chain) return step.index == decision.index;
+  if (!decision.is_wrong() || decision.lasts()) return step.is_decision;
+  const auto is_culprit = [&](const ChainStep& each) {
+    return each.index == decision.index && each.time_ns == decision.time_ns;
+  };
+  if (std::ranges::any_of(told.steps, is_culprit)) return is_culprit(step);
   return step.is_decision && step.index < decision.index;
 }
 
@@ -132,6 +134,11 @@ std::string labelled(std::string_view label, const std::string& text, size_t col
   return lines + cut(std::move(rest), columns);
 }
 
+bool is_missing(const Difference& difference) {
+  return difference.is_missing ||
+         (difference.decision && difference.decision->nature == Decision::kOmitted);
+}
+
 // Names the decision that made the difference, and the run that was compared.
 std::string difference_text(const Explanation& told, const TextOptions& options) {
   if (!told.difference) return {};
@@ -140,11 +147,11 @@ std::string difference_text(const Explanation& told, const TextOptions& options)
   if (difference.decision) {
     const Decision& decision = *difference.decision;
     const std::string what = fmt::format(
-        "{} {}, {}{}", decision.is_omission ? "since" : "at", time_text(told, decision.time_ns),
-        decision.is_finding ? "" : decision.who + " ", decision.what);
-    const std::string_view label = difference.is_missing || decision.is_omission ? "missing"
-                                   : decision.is_wrong                           ? "decision"
-                                                                                 : "differs";
+        "{} {}, {}{}", decision.lasts() ? "since" : "at", time_text(told, decision.time_ns),
+        decision.nature == Decision::kFinding ? "" : decision.who + " ", decision.what);
+    const std::string_view label = is_missing(difference) ? "missing"
+                                   : decision.is_wrong()  ? "decision"
+                                                          : "differs";
     text += labelled(label, difference.is_missing ? what + ", but only in runs that hold" : what,
                      options.columns);
   }
@@ -180,7 +187,7 @@ std::string difference_json(const Explanation& told) {
   if (!difference.decision) return json + '}';
   const Decision& decision = *difference.decision;
   json += fmt::format(R"(}},"decision":{{"time_ns":{},"wrong":{},"missing":{},)", decision.time_ns,
-                      decision.is_wrong, difference.is_missing || decision.is_omission);
+                      decision.is_wrong(), is_missing(difference));
   append_pair(json, "who", decision.who);
   json += ',';
   append_pair(json, "what", decision.what);

@@ -94,6 +94,7 @@ class Run {
       errors_.emplace(server::ScriptedErrors::Host{.now = [this] { return now(); }});
       signals_.errors = &*errors_;
     }
+    world_.fabric().set_wiretap(options.wiretap);
     world_.set_roles([this](const std::string& role) {
       return find_holder(scenario_, world_, *parse_role(role));
     });

@@ -18,6 +18,7 @@
 #include "scenarios/scenario.h"
 #include "scenarios/schema/parse.h"
 #include "sim/faults/plan.h"
+#include "sim/net/wiretap.h"
 #include "sim/node/node.h"
 #include "sim/trace/recorder.h"
 
@@ -55,6 +56,7 @@ struct RunOptions {
   // Receives every event of the run after the checkers have processed it. May be null. Must outlive
   // the run.
   sim::EventObserver* observer = nullptr;
+  sim::Wiretap* wiretap = nullptr;  // may be null; must outlive the run
 };
 
 // A request that a broker failed on demand.

@@ -30,6 +30,8 @@ class Fabric {
   // that asks.
   HostNetwork& add_host(std::string name, Processor& processor);
   void set_link(NodeId from, NodeId to, LinkOptions options);
+  // `wiretap` may be null. It must outlive the nodes.
+  void set_wiretap(Wiretap* wiretap) { medium_.wiretap = wiretap; }
 
   // --- faults ---
   void add_rule(Rule rule) { medium_.rules.add(std::move(rule)); }

@@ -7,6 +7,7 @@
 
 #include "sim/net/options.h"
 #include "sim/net/rule.h"
+#include "sim/net/wiretap.h"
 
 namespace faultline::sim {
 
@@ -29,6 +30,7 @@ struct Medium {
   Kernel& kernel;
   const FabricOptions options;
   RuleSet rules;
+  Wiretap* wiretap = nullptr;
   DrawStream connects;
   DrawStream splits;
   DrawStream latencies;

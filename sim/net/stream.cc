@@ -7,6 +7,21 @@
 #include "sim/net/host_network.h"
 
 namespace faultline::sim {
+namespace {
+
+Wiretap* wiretap_of(const SimConnection* connection, Side side) {
+  return connection == nullptr ? nullptr : connection->host(side).fabric().medium().wiretap;
+}
+
+Wiretap::End end_of(const SimConnection& connection, Side side) {
+  return {.connection = connection.id(),
+          .node = connection.host(side).node(),
+          .peer = connection.host(other(side)).node(),
+          .is_client = side == Side::kClient,
+          .time = connection.host(side).local_time()};
+}
+
+}  // namespace
 
 SimStream::SimStream(SimConnection& connection, Side side)
     : connection_(&connection),
@@ -42,6 +57,8 @@ void SimStream::submit(StreamWrite& op) {
   op.accept(*this);
   writer_ = &op;
   next_slice_ = 0;
+  if (Wiretap* const wiretap = wiretap_of(connection_, side_))
+    wiretap->on_write(end_of(*connection_, side_), op.bytes);
   on_room();
 }
 
@@ -53,6 +70,8 @@ void SimStream::on_readable() {
   }
   std::optional<Result<Slice>> result = connection_->read(side_, reader_->size_max);
   if (!result) return;
+  if (Wiretap* const wiretap = wiretap_of(connection_, side_); wiretap != nullptr && *result)
+    wiretap->on_read(end_of(*connection_, side_), (*result)->size());
   std::exchange(reader_, nullptr)->complete(std::move(*result));
 }
 

@@ -1,107 +1,168 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares the decisions of the controllers about partitions with those about brokers.
-#include <algorithm>
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
-#include "analysis/why/culprit/reader.h"
-#include "analysis/why/culprit/suspects.h"
+#include "analysis/why/culprit/detective.h"
+#include "broker/wire/messages/broker_heartbeat.h"
+#include "broker/wire/messages/broker_registration.h"
 
 namespace faultline::why {
 namespace {
 
 using namespace history;
 
-class ControllersReader : public Reader {
+class ControllersDetective : public Detective {
  public:
-  using Reader::Reader;
+  using Detective::Detective;
 
-  std::optional<Decision> search(uint64_t last) {
-    for (uint64_t index = 0; index <= last && index < events_.size() && !suspect_; ++index) {
-      // The events of one decision follow each other directly.
-      const uint16_t kind = events_.header(index).kind;
-      if (kind != PartitionDecided::kType.id && kind != BrokerDecided::kType.id) judge_changes();
-      read(*this, index);
-    }
-    return suspect_;
+  // The events of one decision follow each other directly.
+  void on_event() {
+    const uint16_t kind = events_.header(index_).kind;
+    if (kind != PartitionDecided::kType.id && kind != BrokerDecided::kType.id) judge_changes();
   }
 
   void on(const PartitionDecided& event) {
-    partitions_[id_of(event)] = event;
-    changed_.insert(id_of(event));
+    before_.emplace(id_of(event), cluster_.decided(id_of(event)));
+    partitions_.insert(id_of(event));
     if (!decision_) decision_ = index_;
   }
   void on(const BrokerDecided& event) {
     Broker& broker = brokers_[event.broker];
-    const bool is_new_process = broker.epoch >= 0 && broker.epoch != event.epoch;
-    broker.is_unclean = is_new_process && std::exchange(broker.has_crashed, false);
-    broker.epoch = event.epoch;
-    broker.state = event.state;
-    for (const auto& [id, partition] : partitions_) changed_.insert(id);
+    const int64_t epoch = cluster_.broker(event.broker).epoch;
+    if (event.state == BrokerDecided::kFenced && epoch == event.epoch &&
+        is_in(BrokerDecided::kActive, event.broker) && broker.heard_by == node() &&
+        now_ns() - broker.heard_ns < broker.interval_ns && !has_odd_clocks_)
+      suspect_ =
+          wrong_step(decision_.value_or(index_), "controllers",
+                     fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
+                                 name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000));
+    broker.is_new = epoch >= 0 && epoch != event.epoch;
+    broker.is_unclean = broker.is_new && std::exchange(broker.has_crashed, false);
+    for (const TopicPartition& id : partitions_) before_.emplace(id, cluster_.decided(id));
     if (!decision_) decision_ = index_;
+  }
+  void on(const InSyncProposed& event) {
+    for (const int32_t member : event.in_sync) proposed_.insert({id_of(event), member});
   }
   void on(const NodeCrashed&) { brokers_[node()].has_crashed = true; }
   void on(const DiskDamaged&) { brokers_[node()].may_lack_disk = true; }
-  void on(const FaultInjected& event) { has_failed_disks_ |= event.what == "disk_death"; }
+  void on(const FaultInjected& event) {
+    has_failed_disks_ |= event.what == "disk_death";
+    has_odd_clocks_ |= event.what.starts_with("clock_");
+  }
   void on(const LogDeleted& event) { partitions_.erase(id_of(event)); }
+
+  void on_received(const wire::BrokerHeartbeatRequest& request) {
+    if (request.want_fence || request.want_shut_down) brokers_[request.broker_id].heard_by = -1;
+  }
+  void on_answered(const wire::BrokerHeartbeatRequest& request,
+                   const wire::BrokerHeartbeatResponse& response) {
+    if (response.error_code != Error::kNone || response.is_fenced || request.want_shut_down) return;
+    Broker& broker = brokers_[request.broker_id];
+    const int64_t received_ns = events_.header(exchange().received_before).time_ns;
+    if (broker.heard_by >= 0)
+      broker.interval_ns = std::min(broker.interval_ns > 0 ? broker.interval_ns : INT64_MAX,
+                                    received_ns - broker.heard_ns);
+    broker.heard_by = node();
+    broker.heard_ns = received_ns;
+  }
+  void on_sent(const wire::BrokerRegistrationRequest& request) {
+    brokers_[node()].claimed_epoch = request.previous_broker_epoch;
+  }
 
  private:
   struct Broker {
-    int64_t epoch = -1;
-    std::string state;
     bool has_crashed = false;  // since its last registration
-    bool is_unclean = false;   // the present decision registers it after a crash
+    bool is_new = false;       // the present decision registers another process
+    bool is_unclean = false;   // and that follows a crash
     bool may_lack_disk = false;
+    int32_t heard_by = -1;  // the controller that accepted its last heartbeat
+    int64_t heard_ns = 0;
+    int64_t interval_ns = 0;     // the shortest between two heartbeats
+    int64_t claimed_epoch = -1;  // in which it claims to have stopped cleanly
   };
+
+  bool is_in(std::string_view state, int32_t broker) const {
+    return cluster_.broker(broker).state == state;
+  }
 
   void judge_changes() {
     if (!decision_) return;
-    for (const TopicPartition& id : changed_) {
-      const auto partition = partitions_.find(id);
-      if (partition == partitions_.end() || suspect_) continue;
-      if (std::string what = wrong_with(partition->second); !what.empty())
-        suspect_ = wrong_step(*decision_, "controllers", std::move(what));
+    for (const auto& [id, before] : before_) {
+      if (!partitions_.contains(id) || suspect_) continue;
+      std::string what = wrong_with(cluster_.decided(id));
+      if (what.empty()) what = wrong_change(before, cluster_.decided(id));
+      if (!what.empty()) suspect_ = wrong_step(*decision_, "controllers", std::move(what));
     }
-    for (auto& [id, broker] : brokers_) broker.is_unclean = false;
-    changed_.clear();
+    for (auto& [id, broker] : brokers_) broker.is_new = broker.is_unclean = false;
+    before_.clear();
     decision_.reset();
   }
 
   std::string wrong_with(const PartitionDecided& partition) {
     const std::string id = name_of(partition);
-    if (partition.leader >= 0 && brokers_[partition.leader].state == BrokerDecided::kFenced)
+    if (partition.leader >= 0 && is_in(BrokerDecided::kFenced, partition.leader))
       return fmt::format("let {} lead {}, although it is fenced", name(partition.leader), id);
+    if (partition.leader >= 0 && !contains(partition.in_sync, partition.leader))
+      return fmt::format("let {} lead {} without putting it in the in-sync set",
+                         name(partition.leader), id);
     for (const int32_t member : partition.in_sync)
-      if (partition.in_sync.size() > 1 && brokers_[member].state == BrokerDecided::kFenced)
+      if (partition.in_sync.size() > 1 && is_in(BrokerDecided::kFenced, member))
         return fmt::format("keep {} in the in-sync set of {}, although it is fenced", name(member),
                            id);
     for (const int32_t member : partition.eligible)
       if (brokers_[member].is_unclean)
         return fmt::format(
-            "keep {} eligible to lead {}, although it may have lost records in a "
-            "crash",
-            name(member), id);
+            "keep {} eligible to lead {}, although it may have lost records in a crash{}",
+            name(member), id,
+            brokers_[member].claimed_epoch >= 0 ? "; it claims a clean stop" : "");
     if (partition.leader >= 0 || has_failed_disks_) return {};
     for (const int32_t member : partition.in_sync.empty() ? partition.eligible : partition.in_sync)
-      if (brokers_[member].state == BrokerDecided::kActive && !brokers_[member].may_lack_disk)
+      if (is_in(BrokerDecided::kActive, member) && !brokers_[member].may_lack_disk)
         return fmt::format("leave {} without a leader, although {} is unfenced and may lead", id,
                            name(member));
     return {};
   }
 
-  std::map<TopicPartition, PartitionDecided> partitions_;
+  std::string wrong_change(const PartitionDecided& before, const PartitionDecided& after) {
+    // Several changes may be committed together.
+    if (before.topic.empty() || after.partition_epoch != before.partition_epoch + 1) return {};
+    const std::string id = name_of(after);
+    for (const int32_t member : after.in_sync)
+      if (!contains(before.in_sync, member) && member != after.leader &&
+          !proposed_.contains({id_of(after), member}))
+        return fmt::format("add {} to the in-sync set of {}, although no leader has proposed that",
+                           name(member), id);
+    for (const int32_t member : after.eligible)
+      if (!contains(before.in_sync, member) && !contains(before.eligible, member))
+        return fmt::format("make {} eligible to lead {}, although it was not in sync", name(member),
+                           id);
+    for (const int32_t member : before.eligible) {
+      const Broker& broker = brokers_[member];
+      const bool was_clean = broker.is_new && !broker.is_unclean && broker.claimed_epoch >= 0;
+      if (was_clean && after.in_sync.empty() && !contains(after.eligible, member))
+        return fmt::format(
+            "remove {} from the eligible leaders of {}, although it has stopped cleanly",
+            name(member), id);
+    }
+    return {};
+  }
+
+  std::set<TopicPartition> partitions_;
   std::map<int32_t, Broker> brokers_;
+  std::set<std::pair<TopicPartition, int32_t>> proposed_;  // for in-sync sets
   std::optional<uint64_t> decision_;  // the first event of the decision that is being read
-  std::set<TopicPartition> changed_;  // by it
+  std::map<TopicPartition, PartitionDecided> before_;  // the partitions that it affects
   bool has_failed_disks_ = false;
+  bool has_odd_clocks_ = false;
 };
 
 }  // namespace
 
 std::optional<Decision> suspect_of_controllers(const RunEvents& events, const Failure& failure) {
-  return ControllersReader(events).search(failure.last);
+  ControllersDetective detective(events, failure);
+  return detective.search<wire::BrokerRegistrationRequest, wire::BrokerHeartbeatRequest>(detective);
 }
 
 }  // namespace faultline::why

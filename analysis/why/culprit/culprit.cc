@@ -2,71 +2,30 @@
 #include "analysis/why/culprit/culprit.h"
 
 #include <algorithm>
-#include <span>
 
 #include <fmt/format.h>
 
 #include "analysis/why/culprit/suspects.h"
+#include "scenarios/check/rules.h"
 
 namespace faultline::why {
 namespace {
 
-using check::RuleId;
+using check::Rule;
 
-// The rules that a node breaks in a single step. The last event of their findings is that step.
-constexpr RuleId kOfSteps[] = {
-    // logs
-    "ack-after-fsync", "failed-fsync-not-durable", "log-offsets-gapless", "acked-offsets-in-log",
-    "high-watermark-in-log", "log-head-kept", "deleted-records-stay-deleted",
-    "recovered-batches-gapless", "recovered-batches-were-written", "recovered-end-after-batches",
-    "recovered-end-between-batches", "flushed-records-kept", "retention-respected",
-    "rebuilt-state-matches-log", "time-search-finds-first",
-    // replicas and controllers
-    "follower-log-start-in-bounds", "leader-waits-for-in-sync", "leader-commits-first",
-    "reads-below-high-watermark", "leader-was-eligible", "new-leader-new-epoch",
-    "one-leader-per-epoch", "snapshot-equals-metadata", "stored-epoch-kept",
-    "no-vote-after-disk-loss", "one-vote-per-epoch", "vote-stored-before-sent",
-    "leader-was-elected", "vote-for-complete-log", "majority-has-committed",
-    "own-epoch-committed-first",
-    // transactions
-    "one-producer-per-epoch", "fenced-producer-writes-nothing", "forced-abort-fences",
-    "transaction-states-in-order", "stored-decisions-kept", "transactions-get-their-time",
-    "stable-offset-in-high-watermark", "stable-offset-waits", "markers-match-decision",
-    "complete-after-markers", "complete-after-committed-markers", "aborted-transactions-listed",
-    // groups and their members
-    "generations-rise", "one-owner-per-generation", "subscribed-topics-only",
-    "all-partitions-assigned", "planned-partitions-received", "one-assignment-per-generation",
-    "epochs-rise", "changed-group-rebalances", "only-members-commit", "committed-offset-retained",
-    "committed-was-delivered", "commits-go-forward", "start-asks-the-group", "start-after-reset",
-    "start-at-committed-offset", "reader-continues", "read-offsets-gapless", "group-skips-nothing",
-    "one-worker-per-record", "finished-record-stays-so", "deliveries-limited"};
-
-// The rules that are broken by waiting too long for a partition or a coordinator.
-constexpr RuleId kOfWaits[] = {"dead-leader-replaced",
-                               "elected-leader-leads",
-                               "slow-replica-leaves-in-sync",
-                               "recovered-replica-back-in-sync",
-                               "working-partition-acks",
-                               "committed-records-served",
-                               "working-group-reads",
-                               "sends-acked-in-time",
-                               "acked-records-readable",
-                               "reader-reaches-end",
-                               "works-after-faults",
-                               "coordinators-answer",
-                               "joined-member-assigned",
-                               "record-arrives-in-time",
-                               "partition-has-reader",
-                               "acked-records-consumed",
-                               "transactions-end",
-                               "operations-end"};
-
-bool is_one_of(std::span<const RuleId> rules, const std::string& rule) {
-  return std::ranges::any_of(rules, [&](const RuleId& each) { return std::string(each) == rule; });
-}
+constexpr Search* kOfWrongSteps[] = {
+    suspect_of_votes,        suspect_of_metadata,       suspect_of_controllers,
+    suspect_of_in_sync_sets, suspect_of_fetches,        suspect_of_writes,
+    suspect_of_producers,    suspect_of_coordinators,   suspect_of_transactions,
+    suspect_of_offsets,      suspect_of_classic_groups, suspect_of_consumer_groups,
+    suspect_of_share_groups};
+// Each depends on those before it, so the first that is overdue explains the others.
+constexpr Search* kOfOverdueSteps[] = {awaited_by_controllers,     awaited_by_partitions,
+                                       awaited_by_coordinators,    awaited_by_classic_groups,
+                                       awaited_by_consumer_groups, awaited_by_clients};
 
 std::optional<Decision> step_of(const RunEvents& events, const check::Finding& finding) {
-  if (finding.events.empty() || !is_one_of(kOfSteps, finding.rule)) return std::nullopt;
+  if (finding.events.empty() || check::breach_of(finding.rule) != Rule::kStep) return std::nullopt;
   const std::optional<uint64_t> index = events.find(finding.events.back());
   if (!index) return std::nullopt;
   const EventHeader header = events.header(*index);
@@ -76,8 +35,7 @@ std::optional<Decision> step_of(const RunEvents& events, const check::Finding& f
                   .what = fmt::format("{}: {} (expected: {})", finding.subject.to_string(),
                                       finding.observed, finding.expectation()),
                   .kind = finding.rule,
-                  .is_wrong = true,
-                  .is_finding = true};
+                  .nature = Decision::kFinding};
 }
 
 // The culprit may be in any partition that has a violation.
@@ -93,23 +51,33 @@ std::vector<check::Subject> subjects_of(const Failure& failure) {
 
 }  // namespace
 
+uint64_t last_event_of(const RunEvents& events, const Failure& failure) {
+  uint64_t last = std::min(failure.last, events.size() - 1);
+  if (check::breach_of(failure.finding.rule) == Rule::kWait)
+    while (last + 1 < events.size() &&
+           events.header(last + 1).time_ns <= failure.finding.detected_ns)
+      ++last;
+  return last;
+}
+
 std::optional<Decision> find_culprit(const RunEvents& events, const Failure& failure) {
+  const uint64_t last = last_event_of(events, failure);
   std::optional<Decision> first;
   const auto consider = [&](std::optional<Decision> step) {
-    if (step && step->index <= failure.last && (!first || step->index < first->index))
+    if (!step || step->index > last) return;
+    if (!first || std::pair(step->index, step->time_ns) < std::pair(first->index, first->time_ns))
       first = std::move(step);
   };
   for (const check::Subject& subject : subjects_of(failure))
-    for (Decision& decision : decisions_of(events, subject, failure.last))
-      if (decision.is_wrong) consider(std::move(decision));
+    for (Decision& decision : decisions_of(events, subject, last))
+      if (decision.is_wrong()) consider(std::move(decision));
   if (failure.violations.empty()) return first;
-  for (const auto search : {suspect_of_writes, suspect_of_coordinators, suspect_of_controllers})
-    consider(search(events, failure));
   for (const check::Finding& violation : failure.violations) consider(step_of(events, violation));
-  if (first || !is_one_of(kOfWaits, failure.finding.rule)) return first;
-  return awaited_by_partitions(events, failure).or_else([&] {
-    return awaited_by_clients(events, failure);
-  });
+  for (Search* const search : kOfWrongSteps) consider(search(events, failure));
+  if (first || check::breach_of(failure.finding.rule) != Rule::kWait) return first;
+  for (Search* const search : kOfOverdueSteps)
+    if (std::optional<Decision> step = search(events, failure)) return step;
+  return std::nullopt;
 }
 
 }  // namespace faultline::why

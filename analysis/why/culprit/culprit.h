@@ -10,6 +10,7 @@
 
 #include "analysis/why/culprit/decisions.h"
 #include "analysis/why/run_events.h"
+#include "analysis/why/traffic.h"
 #include "scenarios/check/finding.h"
 
 namespace faultline::why {
@@ -18,9 +19,14 @@ struct Failure {
   check::Finding finding;                  // the one to explain
   std::vector<check::Finding> violations;  // all of the run
   uint64_t last = 0;                       // the event that shows the finding
+  Traffic traffic{};                       // empty if it is not known
 };
 
-// Returns nothing if no step up to `failure.last` is wrong by itself.
+// Returns the last event that may have caused the failure. That of a wait is the one before a
+// checker lost its patience.
+uint64_t last_event_of(const RunEvents& events, const Failure& failure);
+
+// Returns nothing if no step up to the last event is wrong by itself, or overdue by then.
 std::optional<Decision> find_culprit(const RunEvents& events, const Failure& failure);
 
 }  // namespace faultline::why

@@ -55,7 +55,7 @@ class DecisionReader : public Reader {
                                "offset {}, where their logs part",
                                event.batch.base_offset, name_of(event), name(leader), parted),
            .kind = "copies behind a difference",
-           .is_wrong = true});
+           .nature = Decision::kWrong});
   }
 
   void on(const LogFlushed& event) {
@@ -69,7 +69,7 @@ class DecisionReader : public Reader {
     const std::string acks = fmt::format("acks offset {} of {}", last, name_of(event));
     const bool is_of_subject = event.base_offset <= subject_.from && subject_.from <= last;
     const auto wrong = [&](std::string kind, const std::string& why) {
-      add({.who = name(), .what = acks + why, .kind = std::move(kind), .is_wrong = true},
+      add({.who = name(), .what = acks + why, .kind = std::move(kind), .nature = Decision::kWrong},
           is_of_subject);
     };
     if (event.promises_flush && known->flushed[node()] <= last)
@@ -100,7 +100,7 @@ class DecisionReader : public Reader {
            .what = fmt::format("commits up to offset {} of {}{}", event.offset - 1, name_of(event),
                                why),
            .kind = std::move(kind),
-           .is_wrong = true},
+           .nature = Decision::kWrong},
           subject_.from == event.offset - 1);
     };
     if (!lacking.empty()) wrong("commits before in-sync replicas have it", lacking);
@@ -125,7 +125,7 @@ class DecisionReader : public Reader {
       add({.who = name(),
            .what = what + ", in which " + name(leader->second) + " leads",
            .kind = "two leaders in an epoch",
-           .is_wrong = true});
+           .nature = Decision::kWrong});
     if (copies.leaders.rbegin()->first > event.epoch) return;
     const Offset last = copies.committed_end() - 1;
     const bool lacks = copies.give_up_beyond(node());
@@ -151,7 +151,7 @@ class DecisionReader : public Reader {
                                "which is committed",
                                name(member), name_of(event), copies.committed_end() - 1),
            .kind = "in sync without committed records",
-           .is_wrong = true});
+           .nature = Decision::kWrong});
     }
     if (event.leader != before.leader)
       add({.who = "controllers",
@@ -173,7 +173,10 @@ class DecisionReader : public Reader {
     check::ReplicaHistory& copies = known->copies;
     const bool had_all = copies.has_all_committed(node());
     copies.cut(node(), event.end_offset);
-    const bool is_wrong = had_all && !copies.has_all_committed(node());
+    // Others may have the same batch from an earlier leader.
+    const bool may_lead = contains(copies.decided.in_sync, node()) ||
+                          contains(copies.decided.eligible, node()) || copies.decided.topic.empty();
+    const bool is_wrong = may_lead && had_all && !copies.has_all_committed(node());
     const std::string why =
         is_wrong ? fmt::format("although offset {} is committed", copies.committed_end() - 1)
                  : event.reason;
@@ -181,7 +184,7 @@ class DecisionReader : public Reader {
          .what = fmt::format("truncates {} at offset {}{} {}", name_of(event), event.end_offset,
                              is_wrong ? "," : ":", why),
          .kind = is_wrong ? "truncates committed records" : name() + " truncates",
-         .is_wrong = is_wrong});
+         .nature = is_wrong ? Decision::kWrong : Decision::kPermitted});
   }
 
   void on(const LogRecovered& event) {
@@ -248,7 +251,7 @@ class DecisionReader : public Reader {
          .what = fmt::format("votes for {} in epoch {}{}", name(event.candidate), event.epoch,
                              is_second ? ", in which it has voted for " + name(vote->second) : ""),
          .kind = is_second ? "votes twice" : name() + " votes for " + name(event.candidate),
-         .is_wrong = is_second});
+         .nature = is_second ? Decision::kWrong : Decision::kPermitted});
   }
 
   void on(const TransactionDecided& event) {
@@ -271,7 +274,7 @@ class DecisionReader : public Reader {
                              "coordinator decided that it is {}",
                              event.first_offset, name_of(event), event.state, end->second),
          .kind = "marker against the decision",
-         .is_wrong = true});
+         .nature = Decision::kWrong});
   }
 
   void on(const GroupAssigned& event) {
@@ -309,7 +312,7 @@ class DecisionReader : public Reader {
                              *offset < 0 ? "no offset" : fmt::format("offset {}", *offset),
                              subject_.partition.to_string(), asked->second),
          .kind = "committed offset lost",
-         .is_wrong = true});
+         .nature = Decision::kWrong});
   }
 
   void on(const OffsetExpired& event) {
@@ -321,12 +324,6 @@ class DecisionReader : public Reader {
   }
 
  private:
-  std::string names(const std::vector<int32_t>& nodes) const {
-    std::string text;
-    for (const int32_t each : nodes) text += (text.empty() ? "" : ", ") + name(each);
-    return text.empty() ? "none" : text;
-  }
-
   // Returns null if the event is about another partition than the subject.
   Known* find(const auto& event) {
     const TopicPartition id{event.topic, event.partition};

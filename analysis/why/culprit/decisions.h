@@ -13,15 +13,23 @@
 namespace faultline::why {
 
 struct Decision {
+  enum Nature : uint8_t {
+    kPermitted,  // a choice that Kafka may make
+    kWrong,      // Kafka never decides this, whatever the faults are
+    kFinding,    // wrong, and `what` is a checker's finding about the step, not an action of `who`
+    kOmitted,    // `who` has owed this step since the event
+    kRepeated,   // `who` has done this again and again since the event
+  };
+  bool is_wrong() const { return nature != kPermitted; }
+  bool lasts() const { return nature == kOmitted || nature == kRepeated; }
+
   uint64_t index = 0;  // of its event
   int64_t time_ns = 0;
   std::string who;   // "b1", "controllers"
   std::string what;  // "acks offset 786 of orders-0"
   // Has neither offsets nor times, so that it is equal for the same decision in similar runs.
   std::string kind;
-  bool is_wrong = false;     // Kafka never decides this, whatever the faults are
-  bool is_finding = false;   // `what` is a checker's finding about the step, not an action of `who`
-  bool is_omission = false;  // `who` has owed this step since the event
+  Nature nature = kPermitted;
 };
 
 // Returns the first decision of each kind about the partition or group of `subject`, in the order

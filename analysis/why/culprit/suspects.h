@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The searches of find_culprit(), one for each kind of node. They are not checkers: after losses
-// that the settings permit, a correct node can take such a step, too. So they only explain a
-// failure that a checker has found. Each returns its first suspect.
+// The searches of find_culprit(). They are not checkers: they only explain a failure that a checker
+// has found. Most compare a request or response with what the cluster really contains.
 #pragma once
 
 #include <optional>
@@ -10,18 +9,29 @@
 
 namespace faultline::why {
 
-// A leader appends a batch that it must reject, or a producer breaks the rules of idempotence.
-std::optional<Decision> suspect_of_writes(const RunEvents& events, const Failure& failure);
-// A coordinator loads something other than its predecessor has stored, or ends a transaction
-// differently from what its producer requests or learns.
-std::optional<Decision> suspect_of_coordinators(const RunEvents& events, const Failure& failure);
-// The controllers leave a partition in a state that does not fit the states of its brokers.
-std::optional<Decision> suspect_of_controllers(const RunEvents& events, const Failure& failure);
+using Search = std::optional<Decision>(const RunEvents& events, const Failure& failure);
 
-// A step is overdue if everything that it needs has been there for this long.
-inline constexpr int64_t kPatienceNs = 5'000'000'000;
-// Return the step that is overdue when the failure shows.
-std::optional<Decision> awaited_by_partitions(const RunEvents& events, const Failure& failure);
-std::optional<Decision> awaited_by_clients(const RunEvents& events, const Failure& failure);
+// Each of these returns the first wrong step of its kind.
+Search suspect_of_votes;            // of controllers
+Search suspect_of_metadata;         // records are applied differently from what they say
+Search suspect_of_controllers;      // states of partitions and brokers that do not fit together
+Search suspect_of_in_sync_sets;     // as proposed and as accepted
+Search suspect_of_fetches;          // of followers and consumers, and lookups of offsets
+Search suspect_of_writes;           // what leaders append, acknowledge and reject
+Search suspect_of_producers;        // what they send and report
+Search suspect_of_coordinators;     // they confirm what is not committed
+Search suspect_of_transactions;     // what their coordinators load, decide and answer
+Search suspect_of_offsets;          // that groups have committed
+Search suspect_of_classic_groups;   // JoinGroup, SyncGroup and Heartbeat
+Search suspect_of_consumer_groups;  // ConsumerGroupHeartbeat
+Search suspect_of_share_groups;
+
+// Each of these returns a step that is overdue when the failure shows.
+Search awaited_by_controllers;
+Search awaited_by_partitions;
+Search awaited_by_coordinators;
+Search awaited_by_classic_groups;
+Search awaited_by_consumer_groups;
+Search awaited_by_clients;
 
 }  // namespace faultline::why

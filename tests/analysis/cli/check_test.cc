@@ -4,6 +4,9 @@
 // child process that is really interrupted.
 #include <csignal>
 #include <cstring>
+#include <sstream>
+
+#include <nlohmann/json.hpp>
 
 #include "tests/analysis/cli/captured.h"
 
@@ -96,6 +99,21 @@ TEST(Check, every_recorded_failure_has_events) {
     ++count;
   }
   EXPECT_EQ(count, 7);
+}
+
+TEST(Events, prints_the_requests_of_a_run_with_their_responses) {
+  const Scratch scratch;
+  const std::string run = scratch.file("s.flrun");
+  faultline({"run", scratch.write("s.json", kSmall), "--out", run});
+  const Captured text = faultline({"events", run, "--requests", "--kind", "produce"});
+  EXPECT_TRUE(text.out.contains("Produce v") && text.out.contains(" response ")) << text.err;
+  EXPECT_FALSE(text.out.contains("Metadata"));
+  std::istringstream lines(faultline({"events", run, "--requests", "--json"}).out);
+  int requests = 0;
+  for (std::string line; std::getline(lines, line);)
+    requests += nlohmann::json::parse(line).contains("request") ? 1 : 0;
+  EXPECT_GT(requests, 5);
+  EXPECT_EQ(faultline({"events", run, "--requests", "--kind", "log"}).exit, Exit::kBadUsage);
 }
 
 TEST(Check, failures_are_grouped_and_written_as_run_files) {

@@ -1,73 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: the culprit is the first wrong or overdue step, and not the damage. Method: made-up runs of
 // three brokers, one second for each event.
-#include "analysis/why/culprit/culprit.h"
-
 #include <gtest/gtest.h>
 
 #include "broker/server/server_events.h"
-#include "scenarios/check/events.h"
+#include "tests/analysis/why/made_up_run.h"
 
 namespace faultline::why {
 namespace {
 
 using namespace history;
-
-constexpr int32_t kClient = 4;
-
-class MadeUpRun {
- public:
-  MadeUpRun() {
-    for (const int32_t node : {1, 2, 3}) {
-      add(node, NodeStarted{});
-      add(1, BrokerDecided{node, 10, "active"});
-    }
-  }
-
-  template <class Payload>
-  EventId add(int32_t node, const Payload& payload) {
-    time_ns_ += 1'000'000'000;
-    const Slice bytes = Codec<Payload>::encode(payload, 0);
-    return recorder_.record(time_ns_, node, Payload::kType, 1, 0, bytes.view());
-  }
-  // b1 leads orders-0, and all three have offset 0.
-  void lead(std::vector<int32_t> in_sync) {
-    add(1, PartitionDecided{"orders", 0, 1, 0, 0, std::move(in_sync), {}, false});
-    add(1, LeaderBegan{"orders", 0, 0, 0});
-    for (const int32_t node : {1, 2, 3}) append(node, 0, 0);
-  }
-  void append(int32_t node, Offset offset, int32_t sequence, uint32_t crc = 0) {
-    const Batch batch{offset, offset, crc != 0 ? crc : static_cast<uint32_t>(100 + sequence)};
-    add(node, LogAppended{"orders", 0, batch, 0, 100, 7, sequence});
-  }
-
-  // Ends the run with this finding about orders-0. Returns the culprit in words.
-  std::string culprit(check::Finding finding, std::vector<check::Finding> others = {}) {
-    time_ns_ += pause_ns;
-    add(-1, RunEnded{"done"});
-    sim::RunInfo info;
-    for (const int32_t node : {1, 2, 3})
-      info.more.emplace_back(sim::node_key(node), "b" + std::to_string(node));
-    info.more.emplace_back(sim::node_key(kClient), "shop");
-    const sim::RunFile run = sim::make_run(std::move(info), {}, std::move(recorder_));
-    const RunEvents events(run);
-    finding.subject.partition = {"orders", 0};
-    others.push_back(finding);
-    const std::optional<Decision> found =
-        find_culprit(events, {finding, std::move(others), events.size() - 1});
-    return found ? found->who + " " + found->what : "nobody";
-  }
-  std::string culprit(const char* rule) { return culprit({.rule = rule}); }
-
-  int64_t pause_ns = 9'000'000'000;  // before the end
-
- private:
-  int64_t time_ns_ = 0;
-  sim::Recorder recorder_{{}};
-};
-
-#define EXPECT_BEGINS(text, beginning) \
-  EXPECT_EQ((text).substr(0, std::string_view(beginning).size()), beginning)
 
 TEST(Culprit, is_nobody_if_no_step_is_wrong) {
   MadeUpRun run;
@@ -118,19 +60,6 @@ TEST(Culprit, is_a_producer_that_reports_a_failure_of_a_written_record) {
   const EventId failed = run.add(kClient, SendFailed{3, "NOT_LEADER_OR_FOLLOWER"});
   EXPECT_BEGINS(run.culprit({.rule = "failed-send-absent", .events = {failed}}),
                 "shop reports that record 3 was not written");
-}
-
-TEST(Culprit, is_a_coordinator_that_loads_an_older_offset) {
-  MadeUpRun run;
-  run.add(
-      kClient,
-      CommitAnswered{"vans", run.add(kClient, CommitSent{"vans", "m", 1, {{"orders", 0, 9}}}), ""});
-  run.add(2, OffsetsLoaded{"vans", {{"orders", 0, 4}}});
-  const EventId found = run.add(kClient, CommittedFound{"vans", 0, {{"orders", 0, 4}}});
-  EXPECT_BEGINS(
-      run.culprit(
-          {.subject = {.name = "group vans"}, .rule = "committed-offset-found", .events = {found}}),
-      "b2 becomes the coordinator of group vans and loads offset 4");
 }
 
 TEST(Culprit, is_a_coordinator_that_loads_a_transaction_without_its_partition) {

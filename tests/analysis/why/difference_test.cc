@@ -51,7 +51,7 @@ TEST(Difference, names_the_wrong_decision) {
         std::pair("b36", "eligible to lead")}) {
     const Explanation told = compared(scenario_in("museum/" + std::string(bug) + "-found.json"), 0);
     ASSERT_TRUE(told.difference->decision) << bug << why_text(told, {});
-    EXPECT_TRUE(told.difference->decision->is_wrong);
+    EXPECT_TRUE(told.difference->decision->is_wrong());
     EXPECT_NE(told.difference->decision->what.find(decision), std::string::npos)
         << bug << why_text(told, {});
   }
@@ -66,7 +66,7 @@ TEST(Difference, finds_a_similar_run_that_holds) {
       << why_text(by_fault, {});
   // An election is not wrong by itself, but no run that holds elects this broker.
   ASSERT_TRUE(by_fault.difference->decision);
-  EXPECT_FALSE(by_fault.difference->decision->is_wrong);
+  EXPECT_FALSE(by_fault.difference->decision->is_wrong());
   EXPECT_NE(by_fault.difference->decision->what.find("without offset 0, which was committed"),
             std::string::npos)
       << why_text(by_fault, {});
@@ -80,15 +80,20 @@ TEST(Difference, each_comparison_has_the_same_result_and_a_limit) {
 }
 
 TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
-  for (const char* file : {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json"}) {
+  for (const char* file : {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json",
+                           "failover-storm.json", "swarm-everything.json", "work-queue.json"}) {
     const scenarios::Scenario scenario = scenario_in(file);
     for (uint64_t seed = 1; seed <= 2; ++seed) {
       const sim::RunFile run = record_run(scenario, {.seed = seed});
       const RunEvents events(run);
       for (const Decision& decision : decisions_of(events, {}, events.size()))
-        EXPECT_FALSE(decision.is_wrong) << file << " " << seed << ": " << decision.what;
+        EXPECT_FALSE(decision.is_wrong()) << file << " " << seed << ": " << decision.what;
       const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}}};
-      const auto culprit = find_culprit(events, {made_up, {made_up}, events.size() - 1});
+      Result<Traffic> traffic = traffic_of(run);
+      ASSERT_TRUE(traffic) << "a wiretap must not change the run";
+      ASSERT_GT(traffic->exchanges.size(), 100u);
+      const auto culprit =
+          find_culprit(events, {made_up, {made_up}, events.size() - 1, std::move(*traffic)});
       EXPECT_FALSE(culprit) << file << " " << seed << ": " << culprit->what;
     }
   }

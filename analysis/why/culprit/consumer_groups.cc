@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows groups of the consumer protocol (KIP-848). A partition changes hands in four steps: the
+// coordinator takes it from one member, that member reports it released, the coordinator gives it
+// to another one, and that one reports it.
+#include <map>
+
+#include "analysis/why/culprit/detective.h"
+#include "broker/wire/messages/consumer_group_heartbeat.h"
+
+namespace faultline::why {
+namespace {
+
+using Heartbeat = wire::ConsumerGroupHeartbeatRequest;
+
+// Shorter than any session, so the coordinator cannot have removed a member that it heard since.
+constexpr int64_t kRecentNs = 3'000'000'000;
+
+class ConsumerGroupsDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  void on(const history::GroupJoining& event) {
+    groups_[event.group].session_ns = event.session_timeout_ms * 1'000'000;
+  }
+
+  void on(const history::GroupAssigned& event) {
+    Partitions& read = read_[event.member] = {};
+    for (const history::GroupPartition& each : event.partitions) read.insert(id_of(each));
+    const auto told = told_.find(event.member);
+    for (const TopicPartition& each : read)
+      if (told != told_.end() && !told->second.contains(each))
+        suspect(
+            fmt::format("takes over {} of group {}, although its coordinator has not given it that",
+                        each.to_string(), event.group));
+  }
+  void on(const history::GroupRevoked& event) {
+    for (const history::GroupPartition& each : event.partitions)
+      read_[event.member].erase(id_of(each));
+  }
+
+  void on_sent(const Heartbeat& request) {
+    const bool has_failed = std::exchange(unanswered_[request.member_id], true);
+    if (has_failed && request.member_epoch > 0 && !request.topic_partitions)
+      suspect(
+          fmt::format("sends a heartbeat to group {} without its subscription and partitions, "
+                      "although its last one has failed",
+                      request.group_id));
+  }
+  void on_delivered(const Heartbeat& request, const Heartbeat::Response& response) {
+    unanswered_[request.member_id] = response.error_code != Error::kNone;
+    if (response.error_code != Error::kNone || !response.assignment) return;
+    groups_[request.group_id].members[request.member_id].has_heard = true;
+    // The member may still be taking over the assignment before this one.
+    told_[request.member_id].merge(set_of(response.assignment->topic_partitions));
+  }
+
+  void on_received(const Heartbeat& request) {
+    Group& group = groups_[request.group_id];
+    Member& member = group.members[request.member_id];
+    member.node = exchange().client;
+    if (request.member_epoch <= 0) change(group, member.given, {});
+    if (request.member_epoch < 0) member.coordinator = -1;
+    if (request.member_epoch <= 0 || request.topic_partitions)
+      change(group, member.reported,
+             request.topic_partitions ? set_of(*request.topic_partitions) : Partitions());
+  }
+
+  void on_answered(const Heartbeat& request, const Heartbeat::Response& response) {
+    Group& group = groups_[request.group_id];
+    Member& member = group.members[request.member_id];
+    const bool was_current =
+        is_recent(member) && member.epoch == request.member_epoch && !cluster_.has_lost_state();
+    if (response.error_code == Error::kFencedMemberEpoch && was_current)
+      suspect(fmt::format("fences {} in group {}, although {} is the epoch that it was given last",
+                          name(member.node), request.group_id, member.epoch));
+    member.coordinator =
+        response.error_code == Error::kNone && request.member_epoch >= 0 ? node() : -1;
+    if (member.coordinator < 0) return;
+    member.answered = this_step();
+    member.epoch = response.member_epoch;
+    if (!response.assignment) return;
+    const Partitions given = set_of(response.assignment->topic_partitions);
+    for (const auto& [id, other] : group.members)
+      for (const TopicPartition& each : given)
+        if (&other != &member && is_recent(other) && other.reported.contains(each) &&
+            !member.given.contains(each))
+          suspect(fmt::format("gives {} to {} of group {}, although {} has not released it",
+                              each.to_string(), name(member.node), request.group_id,
+                              name(other.node)));
+    for (const auto& [id, other] : group.members)
+      for (const TopicPartition& each : given)
+        if (&other != &member && is_recent(other) && read_[id].contains(each) &&
+            !member.given.contains(each) && !suspect_)
+          suspect_ = wrong_step(
+              other.answered.index, name(other.node),
+              fmt::format("reports to group {} that it has released {}, and goes on reading it",
+                          request.group_id, each.to_string()));
+    member.has_heard = false;
+    change(group, member.given, given);
+  }
+
+  std::optional<Decision> awaited() {
+    for (auto& [id, group] : groups_) {
+      if (!is_subject_group(id)) continue;
+      if (!subject_.partition.topic.empty()) return awaited_for(id, group, subject_.partition);
+      for (const auto& [partition, moved] : group.moved)
+        if (std::optional<Decision> step = awaited_for(id, group, partition)) return step;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  using Partitions = std::set<TopicPartition>;
+  struct Member {
+    int32_t node = -1;
+    int32_t coordinator = -1;  // that accepted its last heartbeat, if one did
+    Decision answered;
+    int32_t epoch = 0;
+    Partitions given;
+    Partitions reported;
+    bool has_heard = false;  // of `given`
+  };
+  struct Group {
+    std::map<std::string, Member> members;
+    std::map<TopicPartition, Decision> moved;  // the last of the four steps
+    int64_t session_ns = 0;
+  };
+
+  Partitions set_of(const auto& topics) const {
+    Partitions partitions;
+    for (const auto& topic : topics)
+      for (const int32_t partition : topic.partitions)
+        partitions.insert({cluster_.topic({}, topic.topic_id), partition});
+    return partitions;
+  }
+  bool is_recent(const Member& member) const {
+    return member.coordinator == node() && now_ns() - member.answered.time_ns < kRecentNs;
+  }
+  void change(Group& group, Partitions& partitions, Partitions to) const {
+    for (const Partitions* side : {&partitions, &to})
+      for (const TopicPartition& each : *side)
+        if (partitions.contains(each) != to.contains(each)) group.moved[each] = this_step();
+    partitions = std::move(to);
+  }
+
+  std::optional<Decision> awaited_for(const std::string& id, const Group& group,
+                                      const TopicPartition& partition) const {
+    const auto moved = group.moved.find(partition);
+    Decision since = moved != group.moved.end() ? moved->second : wrong_step(last_healed(), {}, {});
+    const std::string named = fmt::format("{} of group {}", partition.to_string(), id);
+    int32_t coordinator = -1;
+    std::string reason = "no member has it";
+    int64_t within_ns = 0;
+    for (const auto& [member_id, member] : group.members) {
+      const bool is_given = member.given.contains(partition);
+      const bool is_reported = member.reported.contains(partition);
+      const bool is_alive =
+          member.coordinator >= 0 && now_ns() - member.answered.time_ns < 2 * kPatienceNs;
+      if (is_alive) coordinator = member.coordinator;
+      if (!is_given && !is_reported) continue;
+      if (!is_alive && member.answered.index < since.index) continue;
+      if (!is_alive) {
+        reason = name(member.node) + ", which had it, sends no heartbeats";
+        since = member.answered;
+        within_ns = group.session_ns;
+      } else if (is_given && is_reported) {
+        return std::nullopt;
+      } else if (!member.has_heard) {
+        return owed(since, name(member.coordinator),
+                    fmt::format("does not repeat its lost response about {} to {}", named,
+                                name(member.node)));
+      } else {
+        return owed(since, name(member.node),
+                    fmt::format("does not {} {}, as its coordinator has asked",
+                                is_given ? "take over" : "release", named));
+      }
+    }
+    if (coordinator < 0) return std::nullopt;
+    return owed(since, name(coordinator),
+                fmt::format("does not assign {}, although {}", named, reason), within_ns);
+  }
+
+  std::map<std::string, Group> groups_;
+  std::map<std::string, Partitions> told_;  // ever, by member
+  std::map<std::string, Partitions> read_;  // by member
+  std::map<std::string, bool> unanswered_;  // the last heartbeat of each member
+};
+
+}  // namespace
+
+std::optional<Decision> suspect_of_consumer_groups(const RunEvents& events,
+                                                   const Failure& failure) {
+  ConsumerGroupsDetective detective(events, failure);
+  return detective.search<Heartbeat>(detective);
+}
+
+std::optional<Decision> awaited_by_consumer_groups(const RunEvents& events,
+                                                   const Failure& failure) {
+  ConsumerGroupsDetective detective(events, failure);
+  detective.search<Heartbeat>(detective);
+  return detective.awaited();
+}
+
+}  // namespace faultline::why

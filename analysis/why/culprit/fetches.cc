@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: Apache-2.0
+// Compares fetches and lookups of offsets with the logs of the replicas.
+#include <map>
+
+#include "analysis/why/culprit/detective.h"
+#include "broker/wire/messages/list_offsets.h"
+#include "broker/wire/messages/offset_for_leader_epoch.h"
+
+namespace faultline::why {
+namespace {
+
+class FetchesDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  void on_sent(const wire::FetchRequest& request) {
+    if (!is_of_follower(request)) return;
+    for (const auto& topic : request.topics) {
+      for (const Asked& asked : topic.partitions) {
+        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id), asked.partition};
+        const Replica& own = cluster_.replica(node(), id);
+        if (id.topic.empty() || asked.last_fetched_epoch < 0) continue;
+        if (!own.has_ended_at(asked.fetch_offset, asked.last_fetched_epoch))
+          suspect(fmt::format(
+              "tells {} that its log of {} ends at offset {} in epoch {}, although it never did",
+              name(exchange().server), id.to_string(), asked.fetch_offset,
+              asked.last_fetched_epoch));
+      }
+    }
+  }
+
+  // A request of a session names only the partitions that have changed.
+  void on_received(const wire::FetchRequest& request) {
+    std::map<TopicPartition, Asked>& session = sessions_[exchange().connection];
+    if (request.session_epoch <= 0) session.clear();
+    for (const auto& topic : request.forgotten_topics_data)
+      for (const int32_t partition : topic.partitions)
+        session.erase({cluster_.topic(topic.topic, topic.topic_id), partition});
+    for (const auto& topic : request.topics)
+      for (const Asked& asked : topic.partitions)
+        session[{cluster_.topic(topic.topic, topic.topic_id), asked.partition}] = asked;
+  }
+
+  void on_answered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
+    const std::map<TopicPartition, Asked>& session = sessions_[exchange().connection];
+    bool says_nothing = response.error_code == Error::kNone && response.throttle_time_ms == 0;
+    for (const auto& topic : response.responses) {
+      for (const Answer& answer : topic.partitions) {
+        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
+                                answer.partition_index};
+        says_nothing &= answer.error_code == Error::kNone && batches_in(answer.records).empty() &&
+                        answer.diverging_epoch.end_offset < 0 && answer.preferred_read_replica < 0;
+        const Replica* const log = steady_replica(id);
+        if (log != nullptr && session.contains(id))
+          suspect(wrong_with({request, id, *log, session.at(id), answer}));
+      }
+    }
+    if (says_nothing)
+      for (const auto& [id, asked] : session) suspect(withheld(request, id, asked));
+  }
+
+  void on_delivered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
+    for (const auto& topic : response.responses) {
+      for (const Answer& answer : topic.partitions) {
+        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
+                                answer.partition_index};
+        if (is_of_follower(request))
+          diverging_[{node(), id}] = answer.diverging_epoch;
+        else if (request.isolation_level == 1)
+          note_aborted(id, answer);
+      }
+    }
+  }
+
+  void on(const history::LogTruncated& event) {
+    const auto told = diverging_.extract({node(), id_of(event)});
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    if (!told || told.mapped().end_offset < 0 || log.leads) return;
+    const std::optional<Replica::EpochEnd> own = log.end_of_epoch(told.mapped().epoch);
+    const Offset parting = own ? std::min(own->end, told.mapped().end_offset) : -1;
+    const StoredBatch* const first = log.batch_at(parting);
+    if (first != nullptr && parting > log.start && first->base_offset != event.end_offset)
+      suspect(
+          fmt::format("truncates {} at offset {}, although its log parts from the leader's at {}",
+                      name_of(event), event.end_offset, parting));
+  }
+  void on(const history::NodeStarted&) {
+    std::erase_if(diverging_, [this](const auto& each) { return each.first.first == node(); });
+  }
+
+  void on(const history::Polled& event) {
+    const auto aborted = aborted_.extract({node(), id_of(event)});
+    for (const history::PolledRecord& record : event.records)
+      if (aborted && aborted.mapped().contains(record.offset))
+        suspect(fmt::format(
+            "delivers offset {} of {}, although the response lists its transaction as aborted",
+            record.offset, name_of(event)));
+  }
+
+  void on_answered(const wire::ListOffsetsRequest& request,
+                   const wire::ListOffsetsResponse& response) {
+    std::map<TopicPartition, int64_t> asked;
+    for (const auto& topic : request.topics)
+      for (const auto& each : topic.partitions)
+        asked[{topic.name, each.partition_index}] = each.timestamp;
+    for (const auto& topic : response.topics) {
+      for (const auto& answer : topic.partitions) {
+        const TopicPartition id{topic.name, answer.partition_index};
+        const Replica* const log = steady_replica(id);
+        if (log == nullptr || answer.error_code != Error::kNone || request.replica_id >= 0)
+          continue;
+        if (asked[id] == wire::kEarliestTimestamp && answer.offset != log->start)
+          suspect(
+              fmt::format("returns {} as the earliest offset of {}, although its log starts at {}",
+                          answer.offset, id.to_string(), log->start));
+        if (asked[id] == wire::kLatestTimestamp)
+          suspect(wrong_latest(id, *log, answer.offset, request.isolation_level == 1));
+      }
+    }
+  }
+
+  void on_answered(const wire::OffsetForLeaderEpochRequest& request,
+                   const wire::OffsetForLeaderEpochResponse& response) {
+    std::map<TopicPartition, LeaderEpoch> asked;
+    for (const auto& topic : request.topics)
+      for (const auto& each : topic.partitions)
+        asked[{topic.topic, each.partition}] = each.leader_epoch;
+    for (const auto& topic : response.topics) {
+      for (const auto& answer : topic.partitions) {
+        const TopicPartition id{topic.topic, answer.partition};
+        const Replica* const log = steady_replica(id);
+        if (log == nullptr || answer.error_code != Error::kNone || asked[id] >= log->led_epoch)
+          continue;
+        const std::optional<Replica::EpochEnd> real = log->end_of_epoch(asked[id]);
+        if (real && real->end != answer.end_offset)
+          suspect(
+              fmt::format("tells {} that epoch {} of {} ends at offset {}, although it ends at {}",
+                          client(), asked[id], id.to_string(), answer.end_offset, real->end));
+      }
+    }
+  }
+
+ private:
+  using Asked = wire::FetchRequest::Topic::Partition;
+  using Answer = wire::FetchResponse::Topic::Partition;
+  using Place = std::pair<int32_t, TopicPartition>;
+  // The part of a fetch that concerns one partition.
+  struct Fetch {
+    const wire::FetchRequest& request;
+    const TopicPartition& id;
+    const Replica& log;
+    const Asked& asked;
+    const Answer& answer;
+  };
+
+  static bool is_of_follower(const wire::FetchRequest& request) {
+    return request.replica_id >= 0 || request.replica_state.replica_id >= 0;
+  }
+  std::string client() const { return name(exchange().client); }
+  Offset watermark_at_first(const Replica& log) const {
+    return log.watermark_before(exchange().received_before);
+  }
+
+  std::string wrong_with(const Fetch& fetch) const {
+    const auto& [request, id, log, asked, answer] = fetch;
+    const bool is_in_log =
+        log.start <= asked.fetch_offset && asked.fetch_offset <= watermark_at_first(log);
+    if (answer.error_code == Error::kOffsetOutOfRange && is_in_log && log.leads)
+      return fmt::format("tells {} that offset {} of {} is out of range, although its log has it",
+                         client(), asked.fetch_offset, id.to_string());
+    if (answer.error_code != Error::kNone || answer.snapshot_id.end_offset >= 0) return {};
+    if (is_of_follower(request) && !log.leads)
+      return fmt::format("lets {} copy {}, although it does not lead it", client(), id.to_string());
+    if (!log.leads || answer.preferred_read_replica >= 0) return {};
+    if (asked.current_leader_epoch >= 0 && asked.current_leader_epoch != log.led_epoch)
+      return fmt::format("serves a fetch of {} for epoch {} of {}, although it leads in epoch {}",
+                         client(), asked.current_leader_epoch, id.to_string(), log.led_epoch);
+    if (std::string what = wrong_divergence(fetch); !what.empty()) return what;
+    if (answer.diverging_epoch.end_offset >= 0 || id.topic == kMetadataTopic) return {};
+    if (std::string what = wrong_bounds(fetch); !what.empty()) return what;
+    return wrong_records(fetch);
+  }
+
+  std::string wrong_divergence(const Fetch& fetch) const {
+    const auto& [request, id, log, asked, answer] = fetch;
+    const LeaderEpoch last = asked.last_fetched_epoch;
+    const std::optional<Replica::EpochEnd> real = log.end_of_epoch(last);
+    if (!real || last > log.led_epoch || asked.fetch_offset < log.start) return {};
+    const bool diverges = real->epoch < last || real->end < asked.fetch_offset;
+    const Replica::EpochEnd told{answer.diverging_epoch.epoch, answer.diverging_epoch.end_offset};
+    if (diverges && told.end < 0)
+      return fmt::format(
+          "does not report to {} that their logs of {} diverge: it fetches offset {} after epoch "
+          "{}, "
+          "and the leader's epoch {} ends at {}",
+          client(), id.to_string(), asked.fetch_offset, last, real->epoch, real->end);
+    if (told.end < 0 || (diverges && told == *real)) return {};
+    return fmt::format(
+        "tells {} that their logs of {} diverge at offset {} of epoch {}, although its epoch {} "
+        "ends at {}",
+        client(), id.to_string(), told.end, told.epoch, real->epoch, real->end);
+  }
+
+  std::string wrong_bounds(const Fetch& fetch) const {
+    const auto& [request, id, log, asked, answer] = fetch;
+    const auto tells = [&](std::string_view what, Offset told, Offset real) {
+      return fmt::format("tells {} that the {} of {} is {}, although it is {}", client(), what,
+                         id.to_string(), told, real);
+    };
+    if (answer.high_watermark < watermark_at_first(log) || answer.high_watermark > log.watermark())
+      return tells("high watermark", answer.high_watermark, log.watermark());
+    if (answer.log_start_offset >= 0 && answer.log_start_offset < log.start)
+      return tells("log start offset", answer.log_start_offset, log.start);
+    const Offset stable = cluster_.stable_offset(node(), id, answer.high_watermark);
+    if (request.isolation_level == 1 && answer.last_stable_offset != stable)
+      return tells("last stable offset", answer.last_stable_offset, stable);
+    return {};
+  }
+
+  std::string wrong_records(const Fetch& fetch) const {
+    const auto& [request, id, log, asked, answer] = fetch;
+    const std::vector<wire::BatchView> batches = batches_in(answer.records);
+    if (batches.empty() || log.is_compacted) return {};
+    const StoredBatch* const wanted = log.batch_at(asked.fetch_offset);
+    if (wanted != nullptr && wanted->base_offset != batches.front().base_offset())
+      return fmt::format("answers a fetch of {} for offset {} of {} with the batch at offset {}",
+                         client(), asked.fetch_offset, id.to_string(),
+                         batches.front().base_offset());
+    if (request.isolation_level != 1) return {};
+    if (batches.back().last_offset() >= answer.last_stable_offset)
+      return fmt::format("returns offset {} of {} to {}, although the last stable offset is {}",
+                         batches.back().last_offset(), id.to_string(), client(),
+                         answer.last_stable_offset);
+    const auto listed =
+        answer.aborted_transactions.value_or(std::vector<Answer::AbortedTransaction>());
+    for (const check::LoggedTransaction& each : cluster_.transactions().ended_at(node(), id)) {
+      if (each.end_offset <= asked.fetch_offset || each.first_offset > batches.back().last_offset())
+        continue;
+      const bool is_listed = std::ranges::any_of(listed, [&](const auto& entry) {
+        return entry.producer_id == each.producer && entry.first_offset == each.first_offset;
+      });
+      if (!each.outcome.empty() && is_listed != (each.outcome == history::LogTransaction::kAborted))
+        return fmt::format(
+            "{} the transaction from offset {} of {} as aborted in its response to {}; it is {}",
+            is_listed ? "lists" : "does not list", each.first_offset, id.to_string(), client(),
+            each.outcome);
+    }
+    return {};
+  }
+
+  std::string withheld(const wire::FetchRequest& request, const TopicPartition& id,
+                       const Asked& asked) const {
+    const Replica* const log = steady_replica(id);
+    if (log == nullptr || !log->leads || log->is_compacted || id.topic == kMetadataTopic) return {};
+    const StoredBatch* const next = log->batch_at(asked.fetch_offset);
+    if (next == nullptr || next->index >= exchange().received_before) return {};
+    const Offset committed = watermark_at_first(*log);
+    const Offset readable =
+        request.isolation_level == 1 ? cluster_.stable_offset(node(), id, committed) : committed;
+    // The last batch may still be on its way to the disk. Followers that are not in sync may be
+    // throttled.
+    const bool is_written =
+        next != &log->batches.back() && (next + 1)->index + 1 < exchange().received_before;
+    const bool is_due =
+        is_of_follower(request)
+            ? is_written && contains(cluster_.decided(id).in_sync, exchange().client)
+            : next->last_offset < readable;
+    if (!is_due) return {};
+    return fmt::format("returns no records to {}, although it has offset {} of {}", client(),
+                       asked.fetch_offset, id.to_string());
+  }
+
+  std::string wrong_latest(const TopicPartition& id, const Replica& log, Offset told,
+                           bool is_stable) const {
+    const auto latest = [&](Offset watermark) {
+      return is_stable ? cluster_.stable_offset(node(), id, watermark) : watermark;
+    };
+    const std::string returns =
+        fmt::format("returns {} as the latest offset of {}", told, id.to_string());
+    if (told < latest(watermark_at_first(log)) || told > latest(log.watermark()))
+      return fmt::format("{}, although its {} is {}", returns,
+                         is_stable ? "last stable offset" : "high watermark",
+                         latest(log.watermark()));
+    // KIP-207
+    if (log.watermark() >= log.epoch_start) return {};
+    return returns + " before it knows what its predecessor has committed";
+  }
+
+  // Notes which offsets a consumer must skip, according to the response.
+  void note_aborted(const TopicPartition& id, const Answer& answer) {
+    std::set<Offset>& offsets = aborted_[{node(), id}] = {};
+    if (!answer.aborted_transactions) return;
+    const std::vector<wire::BatchView> batches = batches_in(answer.records);
+    for (const Answer::AbortedTransaction& each : *answer.aborted_transactions) {
+      for (const wire::BatchView& batch : batches) {
+        if (batch.producer_id() != each.producer_id || batch.last_offset() < each.first_offset)
+          continue;
+        if (batch.is_control()) break;
+        for (Offset offset = batch.base_offset(); offset <= batch.last_offset(); ++offset)
+          offsets.insert(offset);
+      }
+    }
+  }
+
+  std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;  // by connection
+  std::map<Place, Answer::DivergingEpoch> diverging_;  // in the last response to a follower
+  std::map<Place, std::set<Offset>> aborted_;          // in the last response to a consumer
+};
+
+}  // namespace
+
+std::optional<Decision> suspect_of_fetches(const RunEvents& events, const Failure& failure) {
+  FetchesDetective detective(events, failure);
+  return detective
+      .search<wire::FetchRequest, wire::ListOffsetsRequest, wire::OffsetForLeaderEpochRequest>(
+          detective);
+}
+
+}  // namespace faultline::why

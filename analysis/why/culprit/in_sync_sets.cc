@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows a change of the in-sync set from the fetches that cause it, through the leader's
+// proposal, to the answer of the controllers.
+#include <map>
+
+#include "analysis/why/culprit/detective.h"
+#include "broker/wire/messages/alter_partition.h"
+
+namespace faultline::why {
+namespace {
+
+constexpr int64_t kKeptUpNs = 100'000'000;  // less than any replica.lag.time.max.ms
+
+std::vector<int32_t> sorted(std::vector<int32_t> nodes) {
+  std::ranges::sort(nodes);
+  return nodes;
+}
+
+class InSyncDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  // A session does not repeat what is unchanged, but a new epoch is a change.
+  void on_received(const wire::FetchRequest& request) {
+    for (const auto& topic : request.topics) {
+      for (const auto& asked : topic.partitions) {
+        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id), asked.partition};
+        Offset& offset = fetched_[{node(), id, asked.current_leader_epoch}]
+                             .try_emplace(exchange().client, -1)
+                             .first->second;
+        offset = std::max(offset, asked.fetch_offset);
+      }
+    }
+  }
+
+  void on(const history::WatermarkMoved& event) {
+    if (event.topic == kMetadataTopic || failure_.traffic.passages.empty()) return;
+    for (const int32_t member : event.in_sync)
+      if (const Offset offset = fetched(member, id_of(event), event.epoch);
+          member != node() && offset < event.offset)
+        suspect(fmt::format("commits up to offset {} of {}, although {}", event.offset - 1,
+                            name_of(event), position(member, offset)));
+  }
+
+  void on(const history::InSyncProposed& event) {
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    Proposal& proposal =
+        proposals_[{node(), id_of(event), log.led_epoch}][sorted(event.in_sync)] = {};
+    for (const int32_t member : cluster_.decided(id_of(event)).in_sync)
+      if (!contains(event.in_sync, member) &&
+          cluster_.decided(id_of(event)).epoch == log.led_epoch &&
+          fetched(member, id_of(event), log.led_epoch) == log.end && !log.batches.empty() &&
+          now_ns() - events_.header(log.batches.back().index).time_ns < kKeptUpNs)
+        suspect(
+            fmt::format("proposes to remove {} from the in-sync set of {}, although it has just "
+                        "fetched all records",
+                        name(member), name_of(event)));
+    const bool is_committed = log.watermark() >= log.epoch_start;
+    const Offset needed = std::max(log.watermark(), log.epoch_start);
+    for (const int32_t member : event.in_sync)
+      if (const Offset offset = fetched(member, id_of(event), log.led_epoch); offset < needed)
+        proposal[member] = this_step(
+            fmt::format("proposes to add {} to the in-sync set of {}, although {} and {} {}",
+                        name(member), name_of(event), position(member, offset),
+                        is_committed ? "the high watermark is" : "the epoch starts at", needed));
+  }
+
+  void on_sent(const wire::AlterPartitionRequest& request) {
+    for (const auto& topic : request.topics) {
+      for (const Asked& asked : topic.partitions) {
+        const TopicPartition id{cluster_.topic({}, topic.topic_id), asked.partition_index};
+        const auto& proposals = proposals_[{node(), id, asked.leader_epoch}];
+        const auto proposal = proposals.find(members_of(asked));
+        if (id.topic.empty()) continue;
+        if (proposal == proposals.end())
+          return suspect(fmt::format(
+              "requests the in-sync set {} for epoch {} of {}, which it has not decided to propose",
+              names(members_of(asked)), asked.leader_epoch, id.to_string()));
+        // Only new members have an epoch.
+        for (const auto& member : asked.new_isr_with_epochs)
+          if (member.broker_epoch >= 0 && proposal->second.contains(member.broker_id) && !suspect_)
+            suspect_ = proposal->second.at(member.broker_id);
+      }
+    }
+  }
+
+  void on_received(const wire::AlterPartitionRequest& request) {
+    for (const auto& topic : request.topics)
+      for (const Asked& asked : topic.partitions)
+        for (const auto& member : asked.new_isr_with_epochs)
+          if (member.broker_epoch >= 0 &&
+              member.broker_epoch < cluster_.broker(member.broker_id).epoch)
+            stale_[{&exchange(), topic.topic_id, asked.partition_index}] = member.broker_id;
+  }
+
+  void on_answered(const wire::AlterPartitionRequest& request,
+                   const wire::AlterPartitionResponse& response) {
+    std::map<std::pair<Uuid, int32_t>, const Asked*> all;
+    for (const auto& topic : request.topics)
+      for (const Asked& asked : topic.partitions)
+        all[{topic.topic_id, asked.partition_index}] = &asked;
+    if (cluster_.has_lost_state()) return;
+    for (const auto& topic : response.topics)
+      for (const Answer& answer : topic.partitions)
+        if (const Asked* const asked = all[{topic.topic_id, answer.partition_index}])
+          suspect(wrong_with(topic.topic_id, *asked, answer));
+  }
+
+ private:
+  using Asked = wire::AlterPartitionRequest::Topic::Partition;
+  using Answer = wire::AlterPartitionResponse::Topic::Partition;
+  using Reign = std::tuple<int32_t, TopicPartition, LeaderEpoch>;  // of a leader
+  using Proposal = std::map<int32_t, Decision>;                    // members that must not be new
+
+  static std::vector<int32_t> members_of(const Asked& asked) {
+    std::vector<int32_t> members = asked.new_isr;
+    for (const auto& member : asked.new_isr_with_epochs) members.push_back(member.broker_id);
+    return sorted(std::move(members));
+  }
+  Offset fetched(int32_t follower, const TopicPartition& id, LeaderEpoch epoch) {
+    return fetched_[{node(), id, epoch}].try_emplace(follower, -1).first->second;
+  }
+  std::string position(int32_t follower, Offset offset) const {
+    return offset < 0 ? name(follower) + " has not fetched in this epoch"
+                      : fmt::format("{} has only reached offset {}", name(follower), offset);
+  }
+
+  std::string wrong_with(const Uuid& topic, const Asked& asked, const Answer& answer) const {
+    const TopicPartition id{cluster_.topic({}, topic), asked.partition_index};
+    const std::vector<int32_t> members = members_of(asked);
+    const std::string proposal =
+        fmt::format("the in-sync set {} that {} proposes for {}", names(members),
+                    name(exchange().client), id.to_string());
+    if (answer.error_code != Error::kNone) return {};
+    if (answer.partition_epoch > asked.partition_epoch + 1 ||
+        answer.leader_epoch > asked.leader_epoch + 1)
+      return fmt::format("accepts {}, although the partition has changed since epoch {}", proposal,
+                         asked.partition_epoch);
+    if (const auto stale = stale_.find({&exchange(), topic, id.partition}); stale != stale_.end())
+      return fmt::format("accepts {}, although {} has restarted since it fetched", proposal,
+                         name(stale->second));
+    // The end of a reassignment removes replicas, and starts a new epoch.
+    if (answer.leader_epoch != asked.leader_epoch || sorted(answer.isr) == members) return {};
+    return fmt::format("accepts {}, but sets it to {}", proposal, names(answer.isr));
+  }
+
+  std::map<Reign, std::map<int32_t, Offset>> fetched_;  // the highest offset of each follower
+  std::map<Reign, std::map<std::vector<int32_t>, Proposal>> proposals_;
+  std::map<std::tuple<const Exchange*, Uuid, int32_t>, int32_t> stale_;  // proposed members
+};
+
+}  // namespace
+
+std::optional<Decision> suspect_of_in_sync_sets(const RunEvents& events, const Failure& failure) {
+  InSyncDetective detective(events, failure);
+  return detective.search<wire::FetchRequest, wire::AlterPartitionRequest>(detective);
+}
+
+}  // namespace faultline::why

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// Compares what the leader of a partition does with the records of a share group with what the
+// members have acknowledged, and with what earlier leaders have stored.
+#include <map>
+
+#include "analysis/why/culprit/detective.h"
+#include "broker/history/share_reasons.h"
+#include "broker/wire/messages/share_acknowledge.h"
+#include "broker/wire/messages/share_fetch.h"
+
+namespace faultline::why {
+namespace {
+
+using namespace history;
+
+class ShareGroupsDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  void on_received(const wire::ShareFetchRequest& request) { note_verdicts(request); }
+  void on_received(const wire::ShareAcknowledgeRequest& request) { note_verdicts(request); }
+
+  void on(const ShareBegan& event) {
+    Queue& queue = queues_[{event.group, id_of(event)}];
+    queue.loads[node()] = index_;
+    const Offset log_start = cluster_.replica(node(), id_of(event)).start;
+    const auto unfinished = queue.unfinished.lower_bound(log_start);
+    if (unfinished != queue.unfinished.end() && *unfinished < event.start &&
+        !cluster_.has_lost_state())
+      suspect(
+          fmt::format("loads the state of group {} for {} and starts at offset {}, although offset "
+                      "{} is not finished",
+                      event.group, name_of(event), event.start, *unfinished));
+  }
+
+  void on(const ShareTaken& event) {
+    Queue& queue = queues_[{event.group, id_of(event)}];
+    const uint64_t loaded_at = queue.loads[node()];
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    for (const auto& [other, index] : queue.loads)
+      if (loaded_at < index && index < log.settled_at &&
+          cluster_.replica(other, id_of(event)).led_epoch < log.led_epoch)
+        suspect(fmt::format(
+            "hands out {} to group {} without loading its state, although {} has led in between",
+            name_of(event), event.group, name(other)));
+    for (Offset offset = event.start; offset < event.end; ++offset) {
+      queue.unfinished.insert(offset);
+      const auto confirmed = queue.confirmed.find(offset);
+      if (confirmed != queue.confirmed.end() && confirmed->second < loaded_at && !suspect_ &&
+          !cluster_.has_lost_state())
+        suspect_ = wrong_step(loaded_at, name(),
+                              fmt::format("loads the state of group {} for {} with offset {} "
+                                          "available, although it was stored as finished",
+                                          event.group, name_of(event), offset));
+    }
+  }
+
+  void on(const ShareEnded& event) {
+    Queue& queue = queues_[{event.group, id_of(event)}];
+    const bool is_finished = event.state != ShareEnded::kAvailable;
+    const bool is_verdict = event.reason == kShareAccepted || event.reason == kShareRejected ||
+                            event.reason == kShareReleased;
+    for (Offset offset = event.start; offset < event.end; ++offset) {
+      if (is_finished) queue.unfinished.erase(offset);
+      if (is_finished && event.reason == kShareConfirmed) queue.confirmed.emplace(offset, index_);
+      if (is_verdict && !failure_.traffic.passages.empty() &&
+          !queue.verdicts.contains({event.member, offset}))
+        suspect(fmt::format(
+            "takes offset {} of {} for {} by a member of group {}, which has not acknowledged it",
+            offset, name_of(event), event.reason, event.group));
+    }
+  }
+
+ private:
+  struct Queue {
+    std::map<int32_t, uint64_t> loads;                  // by node
+    std::set<Offset> unfinished;                        // but delivered
+    std::map<Offset, uint64_t> confirmed;               // as finished, by this event
+    std::set<std::pair<std::string, Offset>> verdicts;  // with their member
+  };
+
+  void note_verdicts(const auto& request) {
+    for (const auto& topic : request.topics) {
+      for (const auto& each : topic.partitions) {
+        Queue& queue = queues_[{request.group_id.value_or(""),
+                                {cluster_.topic({}, topic.topic_id), each.partition_index}}];
+        for (const wire::AcknowledgementBatch& batch : each.acknowledgement_batches)
+          for (Offset offset = batch.first_offset; offset <= batch.last_offset; ++offset)
+            queue.verdicts.emplace(request.member_id.value_or(""), offset);
+      }
+    }
+  }
+
+  std::map<std::pair<std::string, TopicPartition>, Queue> queues_;  // by group
+};
+
+}  // namespace
+
+std::optional<Decision> suspect_of_share_groups(const RunEvents& events, const Failure& failure) {
+  ShareGroupsDetective detective(events, failure);
+  return detective.search<wire::ShareFetchRequest, wire::ShareAcknowledgeRequest>(detective);
+}
+
+}  // namespace faultline::why

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Follows the elections among the controllers. Checkers judge the votes that are granted; this
+// judges those that are requested or refused, and finds out why there is no leader.
+#include <map>
+
+#include "analysis/why/culprit/detective.h"
+#include "broker/wire/messages/vote.h"
+
+namespace faultline::why {
+namespace {
+
+class VotesDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  void on(const history::ControllerState& event) {
+    Controller& controller = controllers_[node()];
+    const history::ControllerState before = std::exchange(controller.state, event);
+    if (std::tie(before.role, before.epoch) != std::tie(event.role, event.epoch))
+      controller.since = index_;
+  }
+  void on(const history::VoteStored& event) {
+    if (event.candidate < 0) return;
+    Controller& controller = controllers_[node()];
+    controller.voted_in.insert(event.epoch);
+    if (event.candidate != node() &&
+        !controller.asked_by.contains({event.epoch, event.candidate}) &&
+        !failure_.traffic.passages.empty())
+      suspect(fmt::format(
+          "stores a vote for {} in epoch {}, although {} has not asked for it in that epoch",
+          name(event.candidate), event.epoch, name(event.candidate)));
+  }
+
+  void on_sent(const wire::VoteRequest& request) {
+    const Asked* const asked = only_partition(request);
+    if (asked == nullptr) return;
+    voters_.insert({node(), exchange().server});
+    controllers_[node()].asked_at = index_;
+    if (!log_of(node()).has_ended_at(asked->last_offset, asked->last_offset_epoch))
+      suspect(
+          fmt::format("asks for votes with a log that ends at offset {} in epoch {}, although its "
+                      "log never did",
+                      asked->last_offset, asked->last_offset_epoch));
+  }
+  void on_received(const wire::VoteRequest& request) {
+    const Asked* const asked = only_partition(request);
+    if (asked != nullptr && !asked->pre_vote)
+      controllers_[node()].asked_by.insert({asked->replica_epoch, asked->replica_id});
+  }
+  void on_answered(const wire::VoteRequest& request, const wire::VoteResponse& response) {
+    const Asked* const asked = only_partition(request);
+    const auto* const answer = only_partition(response);
+    if (asked == nullptr || answer == nullptr || answer->vote_granted ||
+        answer->error_code != Error::kNone)
+      return;
+    const Replica& log = log_of(node());
+    if (answer->leader_id >= 0 || answer->leader_epoch != asked->replica_epoch ||
+        log.batches.empty())
+      return;
+    const bool is_unchanged =
+        std::max(log.settled_at, log.batches.back().index) < exchange().received_before;
+    const bool is_as_good =
+        log.end > log.start && std::pair(asked->last_offset_epoch, asked->last_offset) >=
+                                   std::pair(log.batches.back().epoch, log.end);
+    const bool has_voted =
+        !asked->pre_vote && controllers_[node()].voted_in.contains(asked->replica_epoch);
+    if (is_unchanged && is_as_good && !has_voted)
+      suspect(fmt::format(
+          "refuses its {} to {} in epoch {}, although it knows no leader, has not voted, and has "
+          "no better log",
+          asked->pre_vote ? "pre-vote" : "vote", name(asked->replica_id), asked->replica_epoch));
+  }
+  void on_delivered(const wire::VoteRequest& request, const wire::VoteResponse& response) {
+    const Asked* const asked = only_partition(request);
+    const auto* const answer = only_partition(response);
+    if (asked == nullptr || answer == nullptr || !answer->vote_granted || !is_calm()) return;
+    std::set<int32_t>& granted =
+        controllers_[node()].granted[{asked->replica_epoch, asked->pre_vote}];
+    granted.insert(exchange().server);
+    if (granted.size() + 1 > voters_.size() / 2 && !majority_)
+      majority_ = this_step(
+          fmt::format("gets the {} of a majority in epoch {}, and does not become the leader",
+                      asked->pre_vote ? "pre-votes" : "votes", asked->replica_epoch));
+  }
+  void on(const history::LeaderBegan& event) {
+    if (event.topic == kMetadataTopic) majority_.reset();
+  }
+
+  std::optional<Decision> awaited() const {
+    if (!is_calm()) return std::nullopt;
+    for (const int32_t voter : voters_)
+      if (log_of(voter).leads) return uncommitted(voter);
+    if (majority_) return owed(*majority_, majority_->who, majority_->what);
+    for (const auto& [id, controller] : controllers_) {
+      const std::optional<uint64_t> started = cluster_.up_since(id);
+      if (!voters_.contains(id) || !started) continue;
+      if (auto step = owed(
+              std::max({controller.since, controller.asked_at, *started, last_healed()}), name(id),
+              fmt::format("stays {} in epoch {} and asks for no votes, although the controllers "
+                          "have no leader",
+                          controller.state.role, controller.state.epoch)))
+        return step;
+    }
+    return std::nullopt;
+  }
+
+ private:
+  using Asked = wire::VoteRequest::Topic::Partition;
+  struct Controller {
+    history::ControllerState state;
+    uint64_t since = 0;     // in this role and epoch
+    uint64_t asked_at = 0;  // for votes
+    std::set<LeaderEpoch> voted_in;
+    std::set<std::pair<LeaderEpoch, int32_t>> asked_by;
+    std::map<std::pair<LeaderEpoch, bool>, std::set<int32_t>> granted;  // true: pre-votes
+  };
+
+  template <class Message>
+  static const typename Message::Topic::Partition* only_partition(const Message& message) {
+    const bool is_one = message.topics.size() == 1 && message.topics[0].partitions.size() == 1;
+    return is_one ? message.topics[0].partitions.data() : nullptr;
+  }
+  const Replica& log_of(int32_t node) const {
+    return cluster_.replica(node, {std::string(kMetadataTopic), 0});
+  }
+
+  std::optional<Decision> uncommitted(int32_t leader) const {
+    const Replica& log = log_of(leader);
+    const Offset offset = std::max(log.watermark(), log.epoch_start);
+    const StoredBatch* const next = log.batch_at(offset);
+    if (next == nullptr) return std::nullopt;
+    const auto lacks = [&](int32_t voter) { return log_of(voter).end <= offset; };
+    const uint64_t since = std::max(next->index, last_healed());
+    if (static_cast<size_t>(std::ranges::count_if(voters_, lacks)) * 2 < voters_.size())
+      return owed(
+          since, name(leader),
+          fmt::format("leads the controllers and does not commit offset {}, which a majority has",
+                      offset));
+    for (const int32_t voter : voters_)
+      if (lacks(voter) && cluster_.up_since(voter))
+        return owed(since, name(voter),
+                    fmt::format("does not copy offset {} of the metadata log from {}",
+                                log_of(voter).end, name(leader)));
+    return std::nullopt;
+  }
+
+  std::map<int32_t, Controller> controllers_;
+  std::set<int32_t> voters_;
+  std::optional<Decision> majority_;  // since the last leader began
+};
+
+}  // namespace
+
+std::optional<Decision> suspect_of_votes(const RunEvents& events, const Failure& failure) {
+  VotesDetective detective(events, failure);
+  return detective.search<wire::VoteRequest>(detective);
+}
+
+std::optional<Decision> awaited_by_controllers(const RunEvents& events, const Failure& failure) {
+  VotesDetective detective(events, failure);
+  detective.search<wire::VoteRequest>(detective);
+  return detective.awaited();
+}
+
+}  // namespace faultline::why

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: Apache-2.0
+// Goal: a request or response that contradicts the cluster is the culprit, and a correct one is
+// not. Method: made-up runs, each with the right message and with a wrong one.
+#include <gtest/gtest.h>
+
+#include "broker/wire/batch_builder.h"
+#include "broker/wire/messages/allocate_producer_ids.h"
+#include "broker/wire/messages/alter_partition.h"
+#include "broker/wire/messages/broker_heartbeat.h"
+#include "broker/wire/messages/consumer_group_heartbeat.h"
+#include "broker/wire/messages/end_txn.h"
+#include "broker/wire/messages/fetch.h"
+#include "broker/wire/messages/list_offsets.h"
+#include "broker/wire/messages/offset_commit.h"
+#include "broker/wire/messages/offset_fetch.h"
+#include "broker/wire/messages/produce.h"
+#include "broker/wire/messages/share_acknowledge.h"
+#include "broker/wire/messages/sync_group.h"
+#include "broker/wire/messages/vote.h"
+#include "broker/wire/record_prefix.h"
+#include "broker/wire/records_metadata_topics.h"
+#include "tests/analysis/why/made_up_run.h"
+
+namespace faultline::why {
+namespace {
+
+using namespace history;
+using wire::KafkaError;
+
+constexpr const char* kDamage = "acked-record-kept";
+
+// `play` adds the wrong steps to a run if its argument is true, and otherwise the right ones.
+void expect_culprit(const std::function<void(MadeUpRun&, bool)>& play, const std::string& beginning,
+                    const check::Finding& finding = {.rule = kDamage}) {
+  for (const bool is_wrong : {false, true}) {
+    MadeUpRun run;
+    run.pause_ns = 0;
+    run.name_orders();
+    run.lead({1, 2, 3});
+    play(run, is_wrong);
+    EXPECT_BEGINS(run.culprit(finding), is_wrong ? beginning : "nobody");
+  }
+}
+
+void fetch(MadeUpRun& run, int32_t client, const wire::FetchRequest::Topic::Partition& asked,
+           const wire::FetchResponse::Topic::Partition& answer) {
+  wire::FetchRequest request{.topics = {{.topic_id = kOrders, .partitions = {asked}}}};
+  if (client < kClient) request.replica_state.replica_id = client;
+  request.isolation_level = client < kClient ? 0 : 1;
+  run.ask(client, 1, request, {.responses = {{.topic_id = kOrders, .partitions = {answer}}}});
+}
+
+// Both followers report offset 0, and the leader commits it.
+void commit_first(MadeUpRun& run) {
+  for (const int32_t follower : {2, 3})
+    fetch(run, follower, {.current_leader_epoch = 0, .fetch_offset = 1}, {});
+  run.add(1, WatermarkMoved{"orders", 0, 0, 1, {1, 2, 3}, 2});
+}
+
+Slice batch_of(std::vector<Slice> values, wire::BatchOptions options = {}) {
+  wire::BatchBuilder builder(options);
+  for (const Slice& value : values) builder.append({.value = value.view()});
+  return *std::move(builder).build();
+}
+
+TEST(CulpritInRequests, is_a_leader_that_hides_a_divergence) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, LeaderBegan{"orders", 0, 1, 1});
+        run.append(2, 1, 1);
+        run.add(2, LeaderEnded{"orders", 0, 2});
+        run.add(1, LeaderBegan{"orders", 0, 2, 1});
+        wire::FetchResponse::Topic::Partition answer;
+        if (!is_wrong) answer.diverging_epoch = {0, 1};
+        fetch(run, 2, {.current_leader_epoch = 2, .fetch_offset = 2, .last_fetched_epoch = 1},
+              answer);
+      },
+      "b1 does not report to b2 that their logs of orders-0 diverge");
+}
+
+TEST(CulpritInRequests, is_a_leader_with_a_wrong_stable_offset) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        fetch(run, kClient, {.fetch_offset = 1},
+              {.high_watermark = 1, .last_stable_offset = is_wrong ? 0 : 1});
+      },
+      "b1 tells shop that the last stable offset of orders-0 is 0, although it is 1");
+}
+
+TEST(CulpritInRequests, is_a_leader_with_a_wrong_latest_offset) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(
+            kClient, 1,
+            wire::ListOffsetsRequest{
+                .replica_id = -1, .topics = {{"orders", {{.timestamp = wire::kLatestTimestamp}}}}},
+            {.topics = {{"orders", {{.offset = is_wrong ? 1 : 0}}}}});
+      },
+      "b1 returns 1 as the latest offset of orders-0");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_commits_what_a_follower_has_not_reported) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        if (is_wrong) run.add(1, WatermarkMoved{"orders", 0, 0, 1, {1, 2, 3}, 2});
+        commit_first(run);
+      },
+      "b1 commits up to offset 0 of orders-0, although b2 has not fetched");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_acks_a_batch_at_another_offset) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice batch = batch_of({Slice::copy_of("v")},
+                                     {.producer_id = 7, .producer_epoch = 0, .base_sequence = 0});
+        run.ask(
+            kClient, 1,
+            wire::ProduceRequest{
+                .acks = 1, .topic_data = {{.topic_id = kOrders, .partition_data = {{0, batch}}}}},
+            {.responses = {{.topic_id = kOrders,
+                            .partition_responses = {{.base_offset = is_wrong ? 4 : 0}}}}});
+      },
+      "b1 acks a batch of shop at offset 4");
+}
+
+TEST(CulpritInRequests, is_a_controller_that_gives_out_producer_ids_twice) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        for (const int64_t start : {0, is_wrong ? 0 : 1000})
+          run.ask(2, 1, wire::AllocateProducerIdsRequest{},
+                  {.producer_id_start = start, .producer_id_len = 1000});
+      },
+      "b1 gives b2 the producer ids from 0 on");
+}
+
+TEST(CulpritInRequests, is_a_controller_that_changes_a_proposal) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, InSyncProposed{"orders", 0, {1, 2}});
+        const std::vector<int32_t> accepted = is_wrong ? std::vector{1, 2, 3} : std::vector{1, 2};
+        run.ask(1, 3,
+                wire::AlterPartitionRequest{
+                    .topics = {{kOrders, {{.new_isr_with_epochs = {{1}, {2}}}}}}},
+                {.topics = {{kOrders, {{.isr = accepted, .partition_epoch = 1}}}}});
+      },
+      "b3 accepts the in-sync set b1, b2 that b1 proposes for orders-0, but sets it to");
+}
+
+TEST(CulpritInRequests, of_a_wait_is_a_leader_that_does_not_send_its_proposal) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        if (is_wrong) run.add(1, InSyncProposed{"orders", 0, {1, 2}});
+        run.wait(6);
+      },
+      "b1 has decided to change the in-sync set of orders-0, and does not send",
+      {.rule = "sends-acked-in-time"});
+}
+
+TEST(CulpritInRequests, is_a_controller_that_misreads_a_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice batch =
+            batch_of({wire::encode_metadata_record(wire::TopicRecord{"orders", kOrders}, 0),
+                      wire::encode_metadata_record(wire::PartitionRecord{.partition_id = 0,
+                                                                         .topic_id = kOrders,
+                                                                         .isr = {1, 2},
+                                                                         .leader = 1,
+                                                                         .leader_epoch = 0,
+                                                                         .partition_epoch = 5},
+                                                   0)});
+        run.add(3,
+                LogAppended{"__cluster_metadata", 0, {0, 1, wire::BatchView(batch.view()).crc()}});
+        run.ask(2, 3, wire::FetchRequest{},
+                {.responses = {
+                     {.topic_id = Uuid::from_words(0, 1), .partitions = {{.records = batch}}}}});
+        run.add(3, WatermarkMoved{"__cluster_metadata", 0, 1, 2});
+        run.add(
+            3, PartitionDecided{
+                   "orders", 0, 1, 0, 5, is_wrong ? std::vector{1} : std::vector{1, 2}, {}, false});
+      },
+      "b3 applies the metadata records of orders-0 and gets the in-sync set b1, although");
+}
+
+TEST(CulpritInRequests, are_controllers_that_fence_a_broker_between_two_heartbeats) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1, 2}, {}, false});
+        for (const int pause : {5, is_wrong ? 1 : 9}) {
+          run.ask(3, 1, wire::BrokerHeartbeatRequest{.broker_id = 3}, {.is_fenced = false});
+          run.wait(pause);
+        }
+        run.add(1, BrokerDecided{3, 10, "fenced"});
+      },
+      "controllers fence b3, although they accepted its heartbeat");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_begins_a_transaction_after_its_end) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, TransactionDecided{"till", 7, 0, is_wrong ? "CompleteAbort" : "Ongoing", 1000,
+                                      "loaded"});
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
+      },
+      "b1 begins a transaction of producer 7 at offset 0");
+}
+
+TEST(CulpritInRequests, is_a_voter_that_keeps_an_old_vote) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(1, 2,
+                wire::VoteRequest{
+                    .topics = {{"__cluster_metadata", {{.replica_epoch = 4, .replica_id = 1}}}}},
+                {});
+        run.add(2, VoteStored{is_wrong ? 5 : 4, 1});
+      },
+      "b2 stores a vote for b1 in epoch 5");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_confirms_an_uncommitted_state) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, TransactionDecided{"till", 7, 0, "Ongoing", 1000, "writing"});
+        run.add(2, LogAppended{"__transaction_state", 0, {0, 0, 1}});
+        if (!is_wrong) run.add(2, WatermarkMoved{"__transaction_state", 0, 0, 1});
+        run.add(2, TransactionDecided{"till", 7, 0, "Ongoing", 1000, "stored"});
+      },
+      "b2 confirms the state Ongoing of till before");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_confirms_the_commit_of_an_aborted_transaction) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, TransactionDecided{"till", 7, 0, "PrepareAbort", 1000, "stored"});
+        run.ask(kClient, 2, wire::EndTxnRequest{"till", 7, 0, true},
+                {.error_code = is_wrong ? KafkaError::kNone : KafkaError::kInvalidTxnState});
+      },
+      "b2 confirms to shop that the transaction of till is committed, although it is aborted");
+}
+
+void commit_and_find(MadeUpRun& run, Offset loaded, Offset found) {
+  run.ask(kClient, 1,
+          wire::OffsetCommitRequest{
+              .group_id = "vans",
+              .topics = {{.topic_id = kOrders, .partitions = {{.committed_offset = 9}}}}},
+          {.topics = {{.topic_id = kOrders, .partitions = {{}}}}});
+  run.add(2, OffsetsLoaded{"vans", {{"orders", 0, loaded}}});
+  run.ask(
+      kClient, 2, wire::OffsetFetchRequest{},
+      {.groups = {{"vans", {{.topic_id = kOrders, .partitions = {{.committed_offset = found}}}}}}});
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_loads_or_returns_an_older_offset) {
+  expect_culprit([](MadeUpRun& run, bool is_wrong) { commit_and_find(run, 9, is_wrong ? 4 : 9); },
+                 "b2 returns offset 4 for orders-0 to shop of group vans, although the group has "
+                 "committed offset 9");
+  expect_culprit([](MadeUpRun& run, bool is_wrong) { commit_and_find(run, 4, is_wrong ? 4 : 9); },
+                 "b2 becomes the coordinator of group vans and loads offset 4");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_changes_an_assignment) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice share = Slice::copy_of("share");
+        run.ask(kClient, 1,
+                wire::SyncGroupRequest{.group_id = "vans",
+                                       .generation_id = 3,
+                                       .member_id = "m",
+                                       .assignments = {{"m", share}}},
+                {.assignment = is_wrong ? Slice() : share});
+      },
+      "b1 gives shop no partitions in generation 3 of group vans");
+}
+
+// The member reports the first partitions, and is given the second ones.
+void beat(MadeUpRun& run, int32_t client, std::vector<int32_t> reported,
+          std::vector<int32_t> given) {
+  wire::ConsumerGroupHeartbeatRequest request{
+      .group_id = "vans", .member_id = std::to_string(client), .member_epoch = 1};
+  request.topic_partitions.emplace().push_back({kOrders, std::move(reported)});
+  wire::ConsumerGroupHeartbeatResponse response{.member_epoch = 1};
+  response.assignment.emplace().topic_partitions.push_back({kOrders, std::move(given)});
+  run.ask(client, 1, request, response);
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_gives_away_what_a_member_still_has) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        beat(run, kClient, {0}, {});
+        if (!is_wrong) beat(run, kClient, {}, {});
+        beat(run, kOtherClient, {}, {0});
+      },
+      "b1 gives orders-0 to van of group vans, although shop has not released it");
+}
+
+TEST(CulpritInRequests, of_a_wait_is_the_side_that_does_not_hand_over) {
+  const check::Finding unread{.subject = {.name = "group vans"}, .rule = "partition-has-reader"};
+  for (const bool is_released : {false, true})
+    expect_culprit(
+        [&](MadeUpRun& run, bool is_wrong) {
+          commit_first(run);
+          beat(run, kClient, {0}, {});
+          if (is_released) beat(run, kClient, {}, {});
+          run.wait(is_wrong ? 6 : 1);
+        },
+        is_released ? "b1 does not assign orders-0 of group vans"
+                    : "shop does not release orders-0 of group vans",
+        unread);
+}
+
+TEST(CulpritInRequests, is_a_leader_that_finishes_a_record_without_its_acknowledgement) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(
+            kClient, 1,
+            wire::ShareAcknowledgeRequest{
+                .group_id = "cooks", .member_id = "m", .topics = {{kOrders, {{0, {{0, 0, {1}}}}}}}},
+            {});
+        run.add(1, ShareEnded{"cooks", "orders", 0, 0, is_wrong ? 2 : 1, "m", "acknowledged",
+                              "accepted"});
+      },
+      "b1 takes offset 1 of orders-0 for accepted");
+}
+
+TEST(CulpritInRequests, of_a_wait_is_a_client_that_repeats_a_request_to_the_wrong_broker) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        for (int i = 0; i < 7; ++i) {
+          run.ask(kClient, 2, wire::EndTxnRequest{},
+                  {.error_code = is_wrong ? KafkaError::kNotCoordinator : KafkaError::kNone});
+          run.wait(1);
+        }
+      },
+      "shop repeats its EndTxn request, which b2 rejects with NOT_COORDINATOR",
+      {.rule = "coordinators-answer"});
+}
+
+}  // namespace
+}  // namespace faultline::why
