@@ -221,6 +221,7 @@ Task<Result<void>> Log::prepare_active() {
     if (!cut) co_return std::unexpected(fence(cut.error(), "cut"));
     has_unfinished_append_ = false;
     has_unsynced_names_ = true;  // the truncation must become durable
+    tracer_->tell<history::LogTruncated>(log_end_offset_, "append: cancelled");
   }
   co_return Result<void>{};
 }

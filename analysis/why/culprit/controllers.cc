@@ -32,7 +32,7 @@ class ControllersDetective : public Detective {
     const int64_t epoch = cluster_.broker(event.broker).epoch;
     if (event.state == BrokerDecided::kFenced && epoch == event.epoch &&
         is_in(BrokerDecided::kActive, event.broker) && broker.heard_by == node() &&
-        now_ns() - broker.heard_ns < broker.interval_ns && !has_odd_clocks_)
+        now_ns() - broker.heard_ns < broker.interval_ns && is_calm())
       suspect_ =
           wrong_step(decision_.value_or(index_), "controllers",
                      fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
@@ -47,10 +47,7 @@ class ControllersDetective : public Detective {
   }
   void on(const NodeCrashed&) { brokers_[node()].has_crashed = true; }
   void on(const DiskDamaged&) { brokers_[node()].may_lack_disk = true; }
-  void on(const FaultInjected& event) {
-    has_failed_disks_ |= event.what == "disk_death";
-    has_odd_clocks_ |= event.what.starts_with("clock_");
-  }
+  void on(const FaultInjected& event) { has_failed_disks_ |= event.what == "disk_death"; }
   void on(const LogDeleted& event) { partitions_.erase(id_of(event)); }
 
   void on_received(const wire::BrokerHeartbeatRequest& request) {
@@ -155,7 +152,6 @@ class ControllersDetective : public Detective {
   std::optional<uint64_t> decision_;  // the first event of the decision that is being read
   std::map<TopicPartition, PartitionDecided> before_;  // the partitions that it affects
   bool has_failed_disks_ = false;
-  bool has_odd_clocks_ = false;
 };
 
 }  // namespace

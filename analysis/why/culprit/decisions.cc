@@ -13,7 +13,6 @@
 #include "broker/history/commits.h"
 #include "broker/history/groups.h"
 #include "broker/history/machines.h"
-#include "broker/history/markers.h"
 #include "scenarios/check/replica_history.h"
 
 namespace faultline::why {
@@ -254,29 +253,6 @@ class DecisionReader : public Reader {
          .nature = is_second ? Decision::kWrong : Decision::kPermitted});
   }
 
-  void on(const TransactionDecided& event) {
-    const bool is_in_log = event.progress == TransactionDecided::kStored ||
-                           event.progress == TransactionDecided::kLoaded;
-    if (is_in_log && event.phase.starts_with("Prepare"))
-      ends_[event.producer_id] =
-          event.phase == "PrepareCommit" ? LogTransaction::kCommitted : LogTransaction::kAborted;
-  }
-
-  void on(const LogTransaction& event) {
-    const Known* const known = find(event);
-    const auto end = ends_.find(event.producer_id);
-    if (known == nullptr || event.state == LogTransaction::kBegun || end == ends_.end()) return;
-    // Followers append the markers of earlier transactions later.
-    const int32_t leader = known->copies.decided.leader;
-    if (end->second == event.state || (leader >= 0 && leader != node())) return;
-    add({.who = name(),
-         .what = fmt::format("marks the transaction from offset {} of {} on as {}, although its "
-                             "coordinator decided that it is {}",
-                             event.first_offset, name_of(event), event.state, end->second),
-         .kind = "marker against the decision",
-         .nature = Decision::kWrong});
-  }
-
   void on(const GroupAssigned& event) {
     if (!is_group(event.group)) return;
     const GroupPartition own{subject_.partition.topic, subject_.partition.partition};
@@ -365,7 +341,6 @@ class DecisionReader : public Reader {
   const check::Subject& subject_;
   std::map<TopicPartition, Known> known_;
   std::map<std::pair<int32_t, int32_t>, int32_t> votes_;  // by node and epoch
-  std::map<ProducerId, std::string_view> ends_;           // of transactions, as decided
   std::map<EventId, Offset> sent_;                        // commits of the group, by event
   std::map<EventId, Offset> asked_;  // what was committed when a member asked, by event
   Offset committed_ = -1;            // by the group

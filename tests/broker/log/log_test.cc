@@ -260,6 +260,8 @@ TEST_F(LogTest, an_append_that_was_given_up_is_not_in_the_log_that_was_closed) {
     ASSERT_FALSE(storage.run_or_die(log->append(client_append(make_batch({})))).has_value());
     storage.disk.restart();
     ASSERT_TRUE(storage.run(log->close()));
+    ASSERT_EQ(storage.probe.all<history::LogTruncated>().size(), seed)
+        << "checkers must learn of it";
     log = open(options);
     ASSERT_EQ(log->log_end_offset(), 1) << "seed " << seed;
     append(*log, {});
