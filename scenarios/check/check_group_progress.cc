@@ -187,6 +187,14 @@ class ProgressChecker final : public MembersChecker {
     if (end > own) advanced_ns_[place] = moment.header.time_ns;
     own = std::max(own, end);
   }
+  // A processor that aborts every other transaction may hit the same partition each time. As long
+  // as it commits in between, reading records again counts as progress.
+  void on(const Moment& moment, const history::CommitAnswered& event) {
+    const Reader reader = reader_of(moment);
+    if (event.error.empty()) committing_.insert(reader);
+    if (event.error == "ABORTED" && committing_.erase(reader) > 0)
+      std::erase_if(reached_by_, [&](const auto& each) { return each.first.first == reader; });
+  }
   void on(const Moment& moment, const history::RunEnded& event) {
     const bool is_complete = event.reason == history::RunEnded::kDone;
     for (const auto& [group, topics] : members().topics()) {
@@ -306,6 +314,7 @@ class ProgressChecker final : public MembersChecker {
   std::map<TopicPartition, int32_t> leaders_;  // the latest; none: there is only one broker
   std::map<Place, Offset> reached_;
   std::map<std::pair<Reader, Place>, Offset> reached_by_;
+  std::set<Reader> committing_;              // since their last abort
   std::map<TopicPartition, Offset> stable_;  // the last stable offset in replies to readers
   bool may_hang_ = false;                    // any transaction: coordinators have lost records
   std::set<TopicPartition> lost_;            // partitions that have lost records

@@ -173,7 +173,8 @@ void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
   // A coordinator that has been replaced may still decide about an earlier transaction.
   const State& stored = known_[event.id].stored;
   const bool is_loaded = event.progress == Decided::kLoaded;
-  if (!is_loaded && event.producer_id == stored.producer && event.epoch < stored.epoch) return;
+  const bool is_earlier = event.producer_id == stored.producer && event.epoch < stored.epoch;
+  if (!is_loaded && (is_earlier || (is_writing && replaced_.contains(moment.header.node)))) return;
   // The transaction stays open until a decision has been stored.
   // A coordinator may load a log that lacks its begin, and the next one a log that has it.
   if (is_loaded && !event.phase.starts_with("Prepare")) return;

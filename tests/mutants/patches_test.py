@@ -36,6 +36,14 @@ class Patches(unittest.TestCase):
             with self.assertRaisesRegex(ValueError, reason):
                 patches.mutant_of(patch, self.root)
 
+    def test_the_kept_slips_still_apply(self) -> None:
+        here = pathlib.Path(__file__).resolve().parent
+        slips = sorted(here.glob("slips/*/*.patch"))
+        self.assertGreater(len(slips), 0)
+        for slip in slips:
+            with self.subTest(slip.name):
+                patches.mutant_of(slip.read_text(encoding="utf-8"), here.parents[1])
+
 
 if __name__ == "__main__":
     unittest.main()
