@@ -12,7 +12,7 @@ faultline_library(
   faultline_culprit
   SRCS difference.cc nearest_run.cc traffic.cc
        culprit/attempts.cc culprit/awaited_clients.cc culprit/awaited_coordinators.cc culprit/awaited_partitions.cc culprit/classic_groups.cc
-       culprit/cluster_state.cc culprit/consumer_groups.cc culprit/controllers.cc culprit/coordinators.cc culprit/culprit.cc culprit/decisions.cc
+       culprit/cluster_state.cc culprit/consumer_groups.cc culprit/consumers.cc culprit/controllers.cc culprit/coordinators.cc culprit/culprit.cc culprit/decisions.cc
        culprit/detective.cc culprit/fetches.cc culprit/in_sync_sets.cc culprit/metadata.cc culprit/offsets.cc culprit/producers.cc
        culprit/share_groups.cc culprit/transactions.cc culprit/votes.cc culprit/writes.cc
   HDRS culprit/attempts.h culprit/cluster_state.h culprit/detective.h culprit/reader.h culprit/suspects.h

@@ -6,6 +6,8 @@
 #include "analysis/why/culprit/attempts.h"
 #include "analysis/why/culprit/detective.h"
 #include "broker/server/server_events.h"
+#include "broker/wire/messages/find_coordinator.h"
+#include "broker/wire/messages/metadata.h"
 
 namespace faultline::why {
 namespace {
@@ -20,6 +22,20 @@ class ClientsDetective : public Detective {
   using Detective::Detective;
 
   void on_passage(const Passage& passage) { attempts_.read(passage, exchange()); }
+  void on_delivered(const wire::FindCoordinatorRequest&,
+                    const wire::FindCoordinatorResponse& response) {
+    for (const auto& each : response.coordinators)
+      directions_[{node(), each.node_id}] = {exchange().server, now_ns()};
+    if (response.coordinators.empty())
+      directions_[{node(), response.node_id}] = {exchange().server, now_ns()};
+  }
+  void on_delivered(const wire::MetadataRequest&, const wire::MetadataResponse& response) {
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.leader_id !=
+            cluster_.decided({topic.name.value_or(""), each.partition_index}).leader)
+          directions_[{node(), each.leader_id}] = {exchange().server, now_ns()};
+  }
   void on_event() {
     const auto refused = events_.as<server::RequestRefused>(index_);
     if (!refused || id_of(*refused) != subject_.partition) return;
@@ -117,6 +133,12 @@ class ClientsDetective : public Detective {
                          : repeated(since, name(key.server),
                                     fmt::format("rejects each {} request of {} with {}", api,
                                                 name(key.client), series.error));
+      const auto direction = directions_.find({key.client, key.server});
+      if (step && series.error.starts_with("NOT_") && direction != directions_.end() &&
+          now_ns() - direction->second.second < kPatienceNs)
+        step = repeated(since, name(direction->second.first),
+                        fmt::format("directs {} to {}, which rejects its {} requests with {}",
+                                    name(key.client), name(key.server), api, series.error));
       if (step && (!oldest || step->index < oldest->index)) oldest = std::move(step);
     }
     return oldest;
@@ -150,6 +172,8 @@ class ClientsDetective : public Detective {
   }
 
   Attempts attempts_;
+  // Which broker has sent a client to which node last, and when.
+  std::map<std::pair<int32_t, int32_t>, std::pair<int32_t, int64_t>> directions_;
   std::map<std::string, Refusals> refusals_;  // for the partition of the finding, by API
   std::map<int32_t, std::map<int64_t, Decision>> sends_;  // to it after the last ack, by node
   std::map<std::pair<int32_t, ApiKey>, Decision> needs_;  // since when a node waits for it
@@ -159,7 +183,7 @@ class ClientsDetective : public Detective {
 
 std::optional<Decision> awaited_by_clients(const RunEvents& events, const Failure& failure) {
   ClientsDetective detective(events, failure);
-  detective.search(detective);
+  detective.search<wire::FindCoordinatorRequest, wire::MetadataRequest>(detective);
   return detective.awaited();
 }
 

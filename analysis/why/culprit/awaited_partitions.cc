@@ -189,7 +189,8 @@ class WaitsDetective : public Detective {
                   fmt::format("leads {} and does not propose to remove {} from the in-sync set, "
                               "although it lacks offset {}",
                               id, name(follower), end));
-    if (is_behind || !is_sound || contains(decided.in_sync, follower)) return std::nullopt;
+    if (is_behind || !is_sound) return std::nullopt;
+    if (contains(decided.in_sync, follower)) return unlearnt(follower, decided, since);
     if (reported(follower, decided) < 0)
       return owed(since, name(follower),
                   fmt::format("does not fetch {} from {} in epoch {}", id, name(decided.leader),
@@ -199,6 +200,19 @@ class WaitsDetective : public Detective {
         fmt::format(
             "leads {} and does not propose to add {} to the in-sync set, although it has caught up",
             id, name(follower)));
+  }
+
+  std::optional<Decision> unlearnt(int32_t follower, const PartitionDecided& decided,
+                                   uint64_t since) const {
+    if (failure_.finding.rule != "follower-learns-watermark") return std::nullopt;
+    const Offset own = cluster_.replica(follower, id_of(decided)).watermark();
+    for (const auto& [index, offset] : cluster_.replica(decided.leader, id_of(decided)).watermarks)
+      if (offset > own)
+        return owed(
+            std::max(since, index), name(follower),
+            fmt::format("keeps the high watermark of {} at {}, although its leader has reached {}",
+                        name_of(decided), own, offset));
+    return std::nullopt;
   }
 
   std::string why_no_copy(int32_t follower, const PartitionDecided& decided) const {

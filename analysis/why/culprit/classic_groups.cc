@@ -115,6 +115,23 @@ class ClassicGroupsDetective : public Detective {
                       coordinator.state.phase, coordinator.state.generation));
   }
 
+  void on_delivered(const wire::HeartbeatRequest& request,
+                    const wire::HeartbeatResponse& response) {
+    if (response.error_code == Error::kUnknownMemberId ||
+        response.error_code == Error::kIllegalGeneration)
+      dismissed_[request.member_id] = {request.generation_id, now_ns()};
+  }
+  void on_sent(const wire::JoinGroupRequest& request) { dismissed_.erase(request.member_id); }
+  void on_sent(const wire::HeartbeatRequest& request) {
+    constexpr int64_t kReactionNs = 50'000'000;
+    const auto dismissed = dismissed_.find(request.member_id);
+    if (dismissed != dismissed_.end() && dismissed->second.first == request.generation_id &&
+        now_ns() - dismissed->second.second > kReactionNs)
+      suspect(fmt::format(
+          "goes on in generation {} of group {}, although its coordinator has rejected that",
+          request.generation_id, request.group_id));
+  }
+
   void on_received(const wire::LeaveGroupRequest& request) {
     groups_[request.group_id].left_at = index_;
   }
@@ -141,7 +158,7 @@ class ClassicGroupsDetective : public Detective {
       const Member& member = group.members[id];
       return member.heard_by == node() && now_ns() - member.heard.time_ns < member.session_ns / 2;
     };
-    if (std::ranges::all_of(group.roster, is_alive))
+    if (is_calm() && std::ranges::all_of(group.roster, is_alive))
       suspect(fmt::format(
           "removes a member from group {}, although no session has expired and nobody has left",
           event.group));
@@ -206,6 +223,7 @@ class ClassicGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
+  std::map<std::string, std::pair<int32_t, int64_t>> dismissed_;  // generation and time, by member
 };
 
 std::optional<Decision> search(ClassicGroupsDetective& detective) {

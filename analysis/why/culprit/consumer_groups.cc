@@ -6,6 +6,7 @@
 
 #include "analysis/why/culprit/detective.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
+#include "broker/wire/messages/heartbeat.h"
 
 namespace faultline::why {
 namespace {
@@ -58,7 +59,7 @@ class ConsumerGroupsDetective : public Detective {
     Group& group = groups_[request.group_id];
     Member& member = group.members[request.member_id];
     member.node = exchange().client;
-    if (request.member_epoch <= 0) change(group, member.given, {});
+    if (request.member_epoch == 0) change(group, member.given, {});
     if (request.member_epoch < 0) member.coordinator = -1;
     if (request.member_epoch <= 0 || request.topic_partitions)
       change(group, member.reported,
@@ -73,6 +74,8 @@ class ConsumerGroupsDetective : public Detective {
     if (response.error_code == Error::kFencedMemberEpoch && was_current)
       suspect(fmt::format("fences {} in group {}, although {} is the epoch that it was given last",
                           name(member.node), request.group_id, member.epoch));
+    if (response.error_code == Error::kNone && request.member_epoch < 0)
+      change(group, member.given, {});
     member.coordinator =
         response.error_code == Error::kNone && request.member_epoch >= 0 ? node() : -1;
     if (member.coordinator < 0) return;
@@ -99,6 +102,18 @@ class ConsumerGroupsDetective : public Detective {
     change(group, member.given, given);
   }
 
+  // Members of the classic protocol may be in the same group.
+  void on_answered(const wire::HeartbeatRequest& request, const wire::HeartbeatResponse& response) {
+    Group& group = groups_[request.group_id];
+    if (response.error_code != Error::kNone || group.members.empty()) return;
+    Member& member = group.members[request.member_id];
+    member.node = exchange().client;
+    member.is_classic = true;
+    member.coordinator = node();
+    member.answered = this_step();
+    member.given = member.reported = read_[request.member_id];
+  }
+
   std::optional<Decision> awaited() {
     for (auto& [id, group] : groups_) {
       if (!is_subject_group(id)) continue;
@@ -118,6 +133,7 @@ class ConsumerGroupsDetective : public Detective {
     int32_t epoch = 0;
     Partitions given;
     Partitions reported;
+    bool is_classic = false;
     bool has_heard = false;  // of `given`
   };
   struct Group {
@@ -134,7 +150,8 @@ class ConsumerGroupsDetective : public Detective {
     return partitions;
   }
   bool is_recent(const Member& member) const {
-    return member.coordinator == node() && now_ns() - member.answered.time_ns < kRecentNs;
+    return !member.is_classic && member.coordinator == node() &&
+           now_ns() - member.answered.time_ns < kRecentNs;
   }
   void change(Group& group, Partitions& partitions, Partitions to) const {
     for (const Partitions* side : {&partitions, &to})
@@ -158,7 +175,7 @@ class ConsumerGroupsDetective : public Detective {
           member.coordinator >= 0 && now_ns() - member.answered.time_ns < 2 * kPatienceNs;
       if (is_alive) coordinator = member.coordinator;
       if (!is_given && !is_reported) continue;
-      if (!is_alive && member.answered.index < since.index) continue;
+      if (!is_alive && member.answered.time_ns + group.session_ns < since.time_ns) continue;
       if (!is_alive) {
         reason = name(member.node) + ", which had it, sends no heartbeats";
         since = member.answered;
@@ -191,13 +208,13 @@ class ConsumerGroupsDetective : public Detective {
 std::optional<Decision> suspect_of_consumer_groups(const RunEvents& events,
                                                    const Failure& failure) {
   ConsumerGroupsDetective detective(events, failure);
-  return detective.search<Heartbeat>(detective);
+  return detective.search<Heartbeat, wire::HeartbeatRequest>(detective);
 }
 
 std::optional<Decision> awaited_by_consumer_groups(const RunEvents& events,
                                                    const Failure& failure) {
   ConsumerGroupsDetective detective(events, failure);
-  detective.search<Heartbeat>(detective);
+  detective.search<Heartbeat, wire::HeartbeatRequest>(detective);
   return detective.awaited();
 }
 

@@ -45,6 +45,12 @@ class ControllersDetective : public Detective {
   void on(const InSyncProposed& event) {
     for (const int32_t member : event.in_sync) proposed_.insert({id_of(event), member});
   }
+  void on(const WatermarkMoved& event) {
+    if (!event.in_sync.empty()) min_in_sync_[id_of(event)] = event.min_in_sync;
+  }
+  void on(const OperationAsked& event) {
+    has_moves_ |= event.what == OperationAsked::kReassignPartitions;
+  }
   void on(const NodeCrashed&) { brokers_[node()].has_crashed = true; }
   void on(const DiskDamaged&) { brokers_[node()].may_lack_disk = true; }
   void on(const FaultInjected& event) { has_failed_disks_ |= event.what == "disk_death"; }
@@ -135,12 +141,25 @@ class ControllersDetective : public Detective {
       if (!contains(before.in_sync, member) && !contains(before.eligible, member))
         return fmt::format("make {} eligible to lead {}, although it was not in sync", name(member),
                            id);
-    for (const int32_t member : before.eligible) {
+    // KIP-966: while too few are in sync, nothing is committed, so an eligible replica stays
+    // complete.
+    const bool is_short =
+        after.in_sync.empty() || std::ssize(after.in_sync) < min_in_sync_[id_of(after)];
+    if (!is_short && !after.eligible.empty() && min_in_sync_[id_of(after)] > 0)
+      return fmt::format(
+          "keep {} eligible to lead {}, although enough replicas are in sync to commit without it",
+          names(after.eligible), id);
+    if (!is_short || after.is_unclean || has_failed_disks_ || has_moves_) return {};
+    std::vector<int32_t> complete = before.eligible;
+    if (after.in_sync.empty() || !after.eligible.empty())
+      complete.insert(complete.end(), before.in_sync.begin(), before.in_sync.end());
+    for (const int32_t member : complete) {
       const Broker& broker = brokers_[member];
-      const bool was_clean = broker.is_new && !broker.is_unclean && broker.claimed_epoch >= 0;
-      if (was_clean && after.in_sync.empty() && !contains(after.eligible, member))
+      const bool may_lack = broker.has_crashed || broker.is_unclean || broker.may_lack_disk ||
+                            (broker.is_new && broker.claimed_epoch < 0);
+      if (!may_lack && !contains(after.eligible, member) && !contains(after.in_sync, member))
         return fmt::format(
-            "remove {} from the eligible leaders of {}, although it has stopped cleanly",
+            "remove {} from the eligible leaders of {}, although it has all committed records",
             name(member), id);
     }
     return {};
@@ -151,7 +170,9 @@ class ControllersDetective : public Detective {
   std::set<std::pair<TopicPartition, int32_t>> proposed_;  // for in-sync sets
   std::optional<uint64_t> decision_;  // the first event of the decision that is being read
   std::map<TopicPartition, PartitionDecided> before_;  // the partitions that it affects
+  std::map<TopicPartition, int32_t> min_in_sync_;
   bool has_failed_disks_ = false;
+  bool has_moves_ = false;
 };
 
 }  // namespace

@@ -14,11 +14,11 @@ namespace {
 using check::Rule;
 
 constexpr Search* kOfWrongSteps[] = {
-    suspect_of_votes,        suspect_of_metadata,       suspect_of_controllers,
-    suspect_of_in_sync_sets, suspect_of_fetches,        suspect_of_writes,
-    suspect_of_producers,    suspect_of_coordinators,   suspect_of_transactions,
-    suspect_of_offsets,      suspect_of_classic_groups, suspect_of_consumer_groups,
-    suspect_of_share_groups};
+    suspect_of_votes,           suspect_of_metadata,    suspect_of_controllers,
+    suspect_of_in_sync_sets,    suspect_of_fetches,     suspect_of_writes,
+    suspect_of_producers,       suspect_of_consumers,   suspect_of_coordinators,
+    suspect_of_transactions,    suspect_of_offsets,     suspect_of_classic_groups,
+    suspect_of_consumer_groups, suspect_of_share_groups};
 // Each depends on those before it, so the first that is overdue explains the others.
 constexpr Search* kOfOverdueSteps[] = {awaited_by_controllers,     awaited_by_partitions,
                                        awaited_by_coordinators,    awaited_by_classic_groups,

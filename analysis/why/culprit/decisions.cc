@@ -48,6 +48,12 @@ class DecisionReader : public Reader {
     known->batches[{node(), event.batch.base_offset}] = event.batch;
     // The new batch is the leader's, but it follows another one.
     if (known->is_compacted || parted >= event.batch.base_offset) return;
+    // A former leader may have appended the same batch at the same offset.
+    for (const auto& [epoch, other] : copies.leaders)
+      if (other != leader && other != node() &&
+          known->batches[{other, event.batch.base_offset}] == event.batch &&
+          copies.parting_of(node(), other) > event.batch.base_offset)
+        return;
     if (known->batches[{leader, event.batch.base_offset}] == event.batch)
       add({.who = name(),
            .what = fmt::format("copies offset {} of {} from {} without truncating its own log to "

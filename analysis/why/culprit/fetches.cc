@@ -51,12 +51,19 @@ class FetchesDetective : public Detective {
         says_nothing &= answer.error_code == Error::kNone && batches_in(answer.records).empty() &&
                         answer.diverging_epoch.end_offset < 0 && answer.preferred_read_replica < 0;
         const Replica* const log = steady_replica(id);
+        watermarks_[{exchange().connection, id}] =
+            answer.error_code == Error::kNone && answer.diverging_epoch.end_offset < 0
+                ? answer.high_watermark
+                : INT64_MAX;
         if (log != nullptr && session.contains(id))
           suspect(wrong_with({request, id, *log, session.at(id), answer}));
       }
     }
     if (says_nothing)
       for (const auto& [id, asked] : session) suspect(withheld(request, id, asked));
+    if (response.error_code == Error::kNone && response.throttle_time_ms == 0 &&
+        request.session_epoch > 0)
+      for (const auto& [id, asked] : session) suspect(untold(id));
   }
 
   void on_delivered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
@@ -64,10 +71,7 @@ class FetchesDetective : public Detective {
       for (const Answer& answer : topic.partitions) {
         const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
                                 answer.partition_index};
-        if (is_of_follower(request))
-          diverging_[{node(), id}] = answer.diverging_epoch;
-        else if (request.isolation_level == 1)
-          note_aborted(id, answer);
+        if (is_of_follower(request)) diverging_[{node(), id}] = answer.diverging_epoch;
       }
     }
   }
@@ -84,17 +88,28 @@ class FetchesDetective : public Detective {
           fmt::format("truncates {} at offset {}, although its log parts from the leader's at {}",
                       name_of(event), event.end_offset, parting));
   }
+  // If such lists have been right so far, a transaction from before a recovery was lost in it.
+  void on(const history::AbortedListed& event) {
+    constexpr int kListsMin = 5;
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    for (const check::LoggedTransaction& each :
+         cluster_.transactions().ended_at(node(), id_of(event))) {
+      const StoredBatch* const marker = log.batch_at(each.end_offset - 1);
+      const bool is_missing = each.outcome == history::LogTransaction::kAborted &&
+                              each.first_offset < event.end_offset &&
+                              each.end_offset > event.offset &&
+                              std::ranges::count(event.aborted, each.first_offset) == 0;
+      if (is_missing && marker != nullptr && marker->index < log.rebuilt_at &&
+          lists_ >= kListsMin && !log.is_compacted && !suspect_)
+        suspect_ = wrong_step(log.rebuilt_at, name(),
+                              fmt::format("recovers or truncates {}, and forgets that the "
+                                          "transaction from offset {} is aborted",
+                                          name_of(event), each.first_offset));
+    }
+    lists_ += event.aborted.empty() ? 0 : 1;
+  }
   void on(const history::NodeStarted&) {
     std::erase_if(diverging_, [this](const auto& each) { return each.first.first == node(); });
-  }
-
-  void on(const history::Polled& event) {
-    const auto aborted = aborted_.extract({node(), id_of(event)});
-    for (const history::PolledRecord& record : event.records)
-      if (aborted && aborted.mapped().contains(record.offset))
-        suspect(fmt::format(
-            "delivers offset {} of {}, although the response lists its transaction as aborted",
-            record.offset, name_of(event)));
   }
 
   void on_answered(const wire::ListOffsetsRequest& request,
@@ -270,6 +285,18 @@ class FetchesDetective : public Detective {
                        asked.fetch_offset, id.to_string());
   }
 
+  std::string untold(const TopicPartition& id) const {
+    const Replica* const log = steady_replica(id);
+    const auto told = watermarks_.find({exchange().connection, id});
+    if (log == nullptr || !log->leads || told == watermarks_.end() ||
+        told->second >= watermark_at_first(*log))
+      return {};
+    return fmt::format(
+        "leaves {} out of its response to the fetch session of {}, although the high watermark has "
+        "moved from {} to {}",
+        id.to_string(), client(), told->second, log->watermark());
+  }
+
   std::string wrong_latest(const TopicPartition& id, const Replica& log, Offset told,
                            bool is_stable) const {
     const auto latest = [&](Offset watermark) {
@@ -286,25 +313,10 @@ class FetchesDetective : public Detective {
     return returns + " before it knows what its predecessor has committed";
   }
 
-  // Notes which offsets a consumer must skip, according to the response.
-  void note_aborted(const TopicPartition& id, const Answer& answer) {
-    std::set<Offset>& offsets = aborted_[{node(), id}] = {};
-    if (!answer.aborted_transactions) return;
-    const std::vector<wire::BatchView> batches = batches_in(answer.records);
-    for (const Answer::AbortedTransaction& each : *answer.aborted_transactions) {
-      for (const wire::BatchView& batch : batches) {
-        if (batch.producer_id() != each.producer_id || batch.last_offset() < each.first_offset)
-          continue;
-        if (batch.is_control()) break;
-        for (Offset offset = batch.base_offset(); offset <= batch.last_offset(); ++offset)
-          offsets.insert(offset);
-      }
-    }
-  }
-
-  std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;  // by connection
+  std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;      // by connection
+  std::map<std::pair<uint64_t, TopicPartition>, Offset> watermarks_;  // as told on a connection
+  int lists_ = 0;  // of aborted transactions that were not empty
   std::map<Place, Answer::DivergingEpoch> diverging_;  // in the last response to a follower
-  std::map<Place, std::set<Offset>> aborted_;          // in the last response to a consumer
 };
 
 }  // namespace

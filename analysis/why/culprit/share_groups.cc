@@ -7,11 +7,14 @@
 #include "broker/history/share_reasons.h"
 #include "broker/wire/messages/share_acknowledge.h"
 #include "broker/wire/messages/share_fetch.h"
+#include "broker/wire/messages/write_share_group_state.h"
 
 namespace faultline::why {
 namespace {
 
 using namespace history;
+
+constexpr int8_t kAcquired = 1;  // the states above it are final
 
 class ShareGroupsDetective : public Detective {
  public:
@@ -19,6 +22,29 @@ class ShareGroupsDetective : public Detective {
 
   void on_received(const wire::ShareFetchRequest& request) { note_verdicts(request); }
   void on_received(const wire::ShareAcknowledgeRequest& request) { note_verdicts(request); }
+
+  // Each write replaces the state, so it must have what this leader has confirmed before.
+  void on_sent(const wire::WriteShareGroupStateRequest& request) {
+    for (const auto& topic : request.topics) {
+      for (const auto& state : topic.partitions) {
+        const TopicPartition id{cluster_.topic({}, topic.topic_id), state.partition};
+        Queue& queue = queues_[{request.group_id, id}];
+        for (auto each = queue.confirmed.lower_bound(state.start_offset);
+             each != queue.confirmed.end(); ++each) {
+          const auto [offset, index] = *each;
+          const bool is_stored =
+              std::ranges::any_of(state.state_batches, [offset](const auto& batch) {
+                return batch.first_offset <= offset && offset <= batch.last_offset &&
+                       batch.delivery_state > kAcquired;
+              });
+          if (!is_stored && index > queue.loads[node()] && events_.header(index).node == node())
+            suspect(fmt::format(
+                "stores the state of group {} for {} without offset {}, which is finished",
+                request.group_id, id.to_string(), offset));
+        }
+      }
+    }
+  }
 
   void on(const ShareBegan& event) {
     Queue& queue = queues_[{event.group, id_of(event)}];
@@ -98,7 +124,8 @@ class ShareGroupsDetective : public Detective {
 
 std::optional<Decision> suspect_of_share_groups(const RunEvents& events, const Failure& failure) {
   ShareGroupsDetective detective(events, failure);
-  return detective.search<wire::ShareFetchRequest, wire::ShareAcknowledgeRequest>(detective);
+  return detective.search<wire::WriteShareGroupStateRequest, wire::ShareFetchRequest,
+                          wire::ShareAcknowledgeRequest>(detective);
 }
 
 }  // namespace faultline::why

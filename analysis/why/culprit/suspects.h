@@ -19,6 +19,7 @@ Search suspect_of_in_sync_sets;     // as proposed and as accepted
 Search suspect_of_fetches;          // of followers and consumers, and lookups of offsets
 Search suspect_of_writes;           // what leaders append, acknowledge and reject
 Search suspect_of_producers;        // what they send and report
+Search suspect_of_consumers;        // what they deliver, skip and commit
 Search suspect_of_coordinators;     // they confirm what is not committed
 Search suspect_of_transactions;     // what their coordinators load, decide and answer
 Search suspect_of_offsets;          // that groups have committed

@@ -6,7 +6,12 @@
 
 #include "analysis/why/culprit/detective.h"
 #include "broker/wire/messages/end_txn.h"
+#include "broker/wire/messages/init_producer_id.h"
+#include "broker/wire/messages/produce.h"
 #include "broker/wire/messages/write_txn_markers.h"
+#include "broker/wire/record_prefix.h"
+#include "broker/wire/records_transaction.h"
+#include "broker/wire/state_log.h"
 
 namespace faultline::why {
 namespace {
@@ -55,7 +60,22 @@ class TransactionsDetective : public Detective {
           open.id));
   }
 
+  void on_delivered(const wire::InitProducerIdRequest&,
+                    const wire::InitProducerIdResponse& response) {
+    note_epoch(response);
+  }
+  void on_delivered(const wire::EndTxnRequest&, const wire::EndTxnResponse& response) {
+    note_epoch(response);
+  }
+  void on_sent(const wire::ProduceRequest& request) {
+    for (const auto& topic : request.topic_data)
+      for (const auto& data : topic.partition_data)
+        for (const wire::BatchView& batch : batches_in(data.records))
+          if (request.transactional_id)
+            judge_epoch("writes", batch.producer_id(), batch.producer_epoch());
+  }
   void on_sent(const wire::EndTxnRequest& request) {
+    judge_epoch("ends its transaction", request.producer_id, request.producer_epoch);
     if (const Open* const open = open_at(node(), request.transactional_id);
         open != nullptr && request.committed && open->unacked > 0)
       suspect(fmt::format("commits the transaction of {}, although {} of its records are not acked",
@@ -66,6 +86,13 @@ class TransactionsDetective : public Detective {
   }
   void on_answered(const wire::EndTxnRequest& request, const wire::EndTxnResponse& response) {
     const std::optional<bool> is_commit = outcomes_[request.producer_id];
+    const int32_t epoch = epochs_[request.producer_id];
+    if (response.error_code == Error::kNone && response.producer_id == request.producer_id &&
+        response.producer_epoch > request.producer_epoch + 1)
+      suspect(
+          fmt::format("accepts the end of a transaction of {} from epoch {}, although that is "
+                      "fenced by epoch {}",
+                      request.transactional_id, request.producer_epoch, epoch));
     if (response.error_code == Error::kNone && is_commit && *is_commit != request.committed &&
         !cluster_.has_lost_state())
       suspect(fmt::format("confirms to {} that the transaction of {} is {}, although it is {}",
@@ -80,6 +107,18 @@ class TransactionsDetective : public Detective {
         for (const auto& each : topic.partitions)
           if (each.error_code == Error::kNone)
             suspect(missing_marker(marker.producer_id, {topic.name, each.partition_index}));
+  }
+
+  // Followers get what the coordinator has written.
+  void on_answered(const wire::FetchRequest&, const wire::FetchResponse& response) {
+    for (const auto& topic : response.responses)
+      for (const auto& answer : topic.partitions)
+        if (const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
+                                    answer.partition_index};
+            id.topic == "__transaction_state" && answer.records)
+          (void)wire::fold_records(*answer.records, [&](const wire::StateRecord& record) {
+            return judge_record(id, record);
+          });
   }
 
   void on(const LogTransaction& event) {
@@ -128,6 +167,15 @@ class TransactionsDetective : public Detective {
     bool has_records = false;
     bool is_committed = false;
   };
+  // A record of __transaction_state.
+  struct Written {
+    LeaderEpoch epoch = -1;
+    Offset offset = -1;
+    bool is_ongoing = false;
+    std::set<TopicPartition> partitions;
+  };
+  static constexpr int8_t kOngoing = 1;  // Kafka's numbers
+  static constexpr int8_t kPrepareAbort = 3;
   // The commits of a transactional.id.
   struct Commits {
     int64_t requested = 0;
@@ -147,6 +195,17 @@ class TransactionsDetective : public Detective {
     return found;
   }
 
+  void note_epoch(const auto& response) {
+    if (response.error_code == Error::kNone && response.producer_id >= 0)
+      given_[{node(), response.producer_id}] = response.producer_epoch;
+  }
+  void judge_epoch(std::string_view action, ProducerId producer, int32_t epoch) {
+    const auto given = given_.find({node(), producer});
+    if (given != given_.end() && given->second != epoch)
+      suspect(fmt::format("{} in epoch {}, although its coordinator has given it epoch {}", action,
+                          epoch, given->second));
+  }
+
   void judge_commit(const TransactionDecided& event) {
     Commits& commits = ids_[event.id];
     if (event.progress == TransactionDecided::kWriting) {
@@ -161,23 +220,50 @@ class TransactionsDetective : public Detective {
           "commits the transaction of {}, although its producer has not requested that", event.id));
   }
 
+  // Until its markers are written, a transaction only gains partitions.
+  Result<void> judge_record(const TopicPartition& id, const wire::StateRecord& record) {
+    const StoredBatch* const stored = cluster_.replica(node(), id).batch_at(record.offset);
+    if (!record.value || stored == nullptr) return {};
+    TRY_ASSIGN(const auto value,
+               wire::decode_coordinator_value<wire::TransactionLogValue>(*record.value));
+    Written now{stored->epoch, record.offset, value.transaction_status == kOngoing, {}};
+    for (const auto& topic : value.transaction_partitions.value_or(
+             decltype(value.transaction_partitions)::value_type()))
+      for (const int32_t partition : topic.partition_ids)
+        now.partitions.insert({topic.topic, partition});
+    Written& before = written_[value.producer_id];
+    if (std::pair(now.epoch, now.offset) <= std::pair(before.epoch, before.offset)) return {};
+    if (before.is_ongoing && before.epoch == now.epoch &&
+        value.transaction_status <= kPrepareAbort && !suspect_)
+      for (const TopicPartition& each : before.partitions)
+        if (!now.partitions.contains(each))
+          suspect_ = wrong_step(
+              stored->index, name(),
+              fmt::format(
+                  "stores the transaction of producer {} without {}, which it had added before",
+                  value.producer_id, each.to_string()));
+    before = std::move(now);
+    return {};
+  }
+
   std::string missing_marker(ProducerId producer, const TopicPartition& id) const {
-    const Replica* const log = steady_replica(id);
-    if (log == nullptr) return {};
+    const Replica& log = cluster_.replica(node(), id);
     const auto is_marker = [&](const StoredBatch& each) {
       return each.producer == producer && each.sequence < 0;
     };
     const auto since =
-        std::ranges::lower_bound(log->batches, exchange().received_before, {}, &StoredBatch::index);
-    const auto marker = std::find_if(since, log->batches.end(), is_marker);
-    if (marker == log->batches.end() || marker->last_offset < log->watermark()) return {};
+        std::ranges::lower_bound(log.batches, exchange().received_before, {}, &StoredBatch::index);
+    const auto marker = std::find_if(since, log.batches.end(), is_marker);
+    if (marker == log.batches.end() || marker->last_offset < log.watermark()) return {};
     return fmt::format("confirms the marker at offset {} of {} before it is committed",
                        marker->last_offset, id.to_string());
   }
 
   std::map<Client, Open> open_;
   std::map<std::string, Commits> ids_;
-  std::map<ProducerId, std::optional<bool>> outcomes_;  // the last one; true: committed
+  std::map<ProducerId, std::optional<bool>> outcomes_;       // the last one; true: committed
+  std::map<std::pair<int32_t, ProducerId>, int32_t> given_;  // the last epoch, by node
+  std::map<ProducerId, Written> written_;
   std::map<ProducerId, std::string> phases_;
   std::map<ProducerId, int32_t> epochs_;
   std::map<ProducerId, Decision> wrong_loads_;
@@ -188,7 +274,8 @@ class TransactionsDetective : public Detective {
 
 std::optional<Decision> suspect_of_transactions(const RunEvents& events, const Failure& failure) {
   TransactionsDetective detective(events, failure);
-  return detective.search<wire::EndTxnRequest, wire::WriteTxnMarkersRequest>(detective);
+  return detective.search<wire::FetchRequest, wire::ProduceRequest, wire::InitProducerIdRequest,
+                          wire::EndTxnRequest, wire::WriteTxnMarkersRequest>(detective);
 }
 
 }  // namespace faultline::why

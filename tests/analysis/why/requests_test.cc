@@ -17,8 +17,10 @@
 #include "broker/wire/messages/share_acknowledge.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/vote.h"
+#include "broker/wire/messages/write_share_group_state.h"
 #include "broker/wire/record_prefix.h"
 #include "broker/wire/records_metadata_topics.h"
+#include "broker/wire/records_transaction.h"
 #include "tests/analysis/why/made_up_run.h"
 
 namespace faultline::why {
@@ -204,6 +206,95 @@ TEST(CulpritInRequests, is_a_leader_that_begins_a_transaction_after_its_end) {
         run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
       },
       "b1 begins a transaction of producer 7 at offset 0");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_stores_a_transaction_without_a_partition) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        for (const Offset offset : {0, 1}) {
+          wire::TransactionLogValue value{.producer_id = 7, .transaction_status = 1};
+          value.transaction_partitions.emplace().push_back(
+              {"orders", offset == 1 && is_wrong ? std::vector{1} : std::vector{0, 1}});
+          const Slice batch =
+              batch_of({wire::encode_coordinator_value(value, 0)}, {.base_offset = offset});
+          run.add(2, LogAppended{"__transaction_state", 0, {offset, offset, 1}});
+          run.ask(
+              3, 2, wire::FetchRequest{},
+              {.responses = {{.topic = "__transaction_state", .partitions = {{.records = batch}}}}},
+              12);
+        }
+      },
+      "b2 stores the transaction of producer 7 without orders-0");
+}
+
+TEST(CulpritInRequests, are_controllers_that_forget_an_eligible_leader) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1}, {2, 3}, false});
+        run.wait(1);
+        run.add(
+            1,
+            PartitionDecided{
+                "orders", 0, 1, 0, 2, {1}, is_wrong ? std::vector{3} : std::vector{2, 3}, false});
+      },
+      "controllers remove b2 from the eligible leaders of orders-0");
+}
+
+TEST(CulpritInRequests, is_a_consumer_that_skips_ahead_after_an_election) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, FetchSent{"orders", 0, 5});
+        run.add(kClient, PositionReset{"orders", 0, is_wrong ? 9 : 3, "log truncation"});
+      },
+      "shop takes orders-0 for truncated and skips to offset 9");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_stores_a_queue_without_a_finished_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, ShareEnded{"cooks", "orders", 0, 3, 4, "m", "acknowledged", "confirmed"});
+        const wire::ShareStateBatch finished{3, 3, static_cast<int8_t>(is_wrong ? 0 : 2), 1};
+        run.ask(1, 2,
+                wire::WriteShareGroupStateRequest{"cooks",
+                                                  {{kOrders, {{.state_batches = {finished}}}}}},
+                {});
+      },
+      "b1 stores the state of group cooks for orders-0 without offset 3");
+}
+
+TEST(CulpritInRequests, is_a_consumer_that_skips_a_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        fetch(run, kClient, {},
+              {.high_watermark = 1,
+               .last_stable_offset = 1,
+               .records = batch_of({Slice::copy_of("v")})});
+        if (is_wrong) run.add(kClient, PassedOver{"orders", 0, 0, 1});
+      },
+      "shop skips offset 0 of orders-0");
+}
+
+TEST(CulpritInRequests, is_a_processor_that_commits_results_without_their_offsets) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, RecordDerived{"orders", 0, 4, 99});
+        run.add(kClient, CommitSent{"vans", "m", 1, {{"orders", 0, is_wrong ? 4 : 5}}});
+        run.add(kClient, TransactionEnding{"commit"});
+      },
+      "shop commits its results for offset 4 of orders-0 without");
+}
+
+TEST(CulpritInRequests, is_a_producer_that_keeps_its_old_epoch) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(kClient, 2, wire::EndTxnRequest{"till", 7, 0, false},
+                {.producer_id = 7, .producer_epoch = 1});
+        run.ask(kClient, 2,
+                wire::EndTxnRequest{"till", 7, static_cast<int16_t>(is_wrong ? 0 : 1), false}, {});
+      },
+      "shop ends its transaction in epoch 0, although");
 }
 
 TEST(CulpritInRequests, is_a_voter_that_keeps_an_old_vote) {
