@@ -75,7 +75,7 @@ def firing_at(alerts, time_ms):
 
 class Promtool(unittest.TestCase):
     def run_program(self, *command):
-        done = subprocess.run([str(each) for each in command], capture_output=True, text=True, timeout=300)
+        done = subprocess.run([str(each) for each in command], check=False, capture_output=True, text=True, timeout=300)
         self.assertEqual(done.returncode, 0, done.stdout[-3000:] + done.stderr[-3000:])
         return done.stdout
 
