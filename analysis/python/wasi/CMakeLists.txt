@@ -91,7 +91,7 @@ faultline_sources_of(
   DEPS faultline_base faultline_check faultline_columns faultline_layout faultline_layout_sources faultline_model_runs
        faultline_museum faultline_outcome faultline_planner_page faultline_playground_page faultline_report faultline_reproduce faultline_scenario_schema faultline_scenarios faultline_search
        faultline_shell_text faultline_shrink faultline_specs faultline_streams faultline_symptom faultline_symptom_findings
-       faultline_trace faultline_whole_file faultline_why
+       faultline_trace faultline_whole_file faultline_culprit faultline_why
   PRIVATE_LIBS CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # The broker for one Python process, on the log lines, the clock and the timers of the real one.
