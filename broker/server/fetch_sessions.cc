@@ -68,6 +68,14 @@ bool has_records(const FetchSessionCache::Answer& answer) {
   return answer.records && !answer.records->empty();
 }
 
+// Returns the high watermark that the client learns from this answer, or -1. A follower whose log
+// diverges must ignore it until it has truncated.
+Offset watermark_told_by(const FetchSessionCache::Answer& answer) {
+  const bool is_usable =
+      answer.error_code == KafkaError::kNone && answer.diverging_epoch.end_offset == -1;
+  return is_usable ? answer.high_watermark : -1;
+}
+
 }  // namespace
 
 FetchSessionCache::Key FetchSessionCache::key_of(const FetchTarget& target) {
@@ -197,7 +205,7 @@ FetchSessionCache::Outcome FetchSessionCache::finish(const FetchPlan& plan,
         has_records(answer) || has_error || answer.high_watermark != cached.high_watermark ||
         answer.log_start_offset != cached.log_start_offset || answer.preferred_read_replica != -1 ||
         answer.diverging_epoch.end_offset != -1;
-    cached.high_watermark = has_error ? -1 : answer.high_watermark;
+    cached.high_watermark = watermark_told_by(answer);
     cached.log_start_offset = answer.log_start_offset;
     if (is_news) outcome.kept.push_back(i);
     if (has_records(answer))
@@ -288,7 +296,7 @@ int32_t FetchSessionCache::open(const FetchPlan& plan, const std::vector<Answer>
   bytes_ += kBytesPerSession;
   for (size_t i = 0; i < plan.targets.size(); ++i) {
     put(session, plan.targets[i]);
-    session.partitions.back().high_watermark = answers[i].high_watermark;
+    session.partitions.back().high_watermark = watermark_told_by(answers[i]);
     session.partitions.back().log_start_offset = answers[i].log_start_offset;
   }
   rank(session, now);

@@ -219,7 +219,9 @@ void AvailabilityChecks::judge_leaderless(const Moment& moment) {
     std::erase(candidates, decided.leader);
     if (candidates.empty()) candidates = decided.eligible;
     for (const int32_t member : candidates) {
-      const int64_t sound_ns = reach_.sound_since({member});
+      // Without a leader, all candidates are fenced, and must connect to the controller again.
+      const int64_t sound_ns =
+          decided.leader < 0 ? reach_.calm_since({member}) : reach_.sound_since({member});
       if (sound_ns == INT64_MAX) continue;
       const int64_t due_ns = std::max(since_ns, sound_ns) + session_ns_ + kElectionNs;
       if (moment.header.time_ns <= due_ns) {

@@ -102,6 +102,16 @@ TEST_F(FetchSessions, a_session_answers_with_news_only) {
   EXPECT_EQ(fetch(request(id, 6, {}), {{"a", cut}}), Names{"a"});
 }
 
+TEST_F(FetchSessions, repeat_the_high_watermark_after_a_divergence) {
+  Answer diverging = answer(5);
+  diverging.diverging_epoch = {1, 2};
+  fetch(request(0, 0, {"a", "b"}), {{"a", diverging}});
+  const int32_t id = session_id_;
+  EXPECT_EQ(fetch(request(id, 1, {}), {{"a", answer(5)}, {"b", diverging}}), (Names{"a", "b"}));
+  EXPECT_EQ(fetch(request(id, 2, {}), {{"a", answer(5)}, {"b", answer(5)}}), Names{"b"});
+  EXPECT_EQ(fetch(request(id, 3, {}), {{"a", answer(5)}, {"b", answer(5)}}), Names{});
+}
+
 TEST_F(FetchSessions, an_error_is_news_every_time_and_so_is_its_end) {
   fetch(request(0, 0, {"a"}), {});
   const int32_t id = session_id_;

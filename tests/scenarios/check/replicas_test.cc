@@ -613,6 +613,21 @@ TEST(AvailabilityChecks, trip_on_a_partition_that_nobody_leads_when_its_leader_h
   }
 }
 
+TEST(AvailabilityChecks, give_a_fenced_broker_time_to_reconnect_after_a_long_outage) {
+  for (const int64_t later : {25, 40}) {
+    NeglectStory story;
+    story.pass(100);
+    story.tell(1, history::FaultInjected{1, "partition", ""});
+    decide(story, -1, 2, 1, {3});
+    story.pass(15);
+    story.tell(3, history::FaultHealed{1, "partition", 1, 0});
+    story.pass(later);
+    story.state(1, "leader", 1, 1);
+    const CheckReport report = story.end();
+    EXPECT_EQ(report_text(report).contains("has no working leader"), later == 40);
+  }
+}
+
 TEST(AvailabilityChecks, expect_no_leader_while_too_few_controllers_have_a_vote) {
   for (const char* why : {"bit_rot", "disk_replaced"}) {
     NeglectStory story;
