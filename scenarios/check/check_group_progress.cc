@@ -114,6 +114,10 @@ class ProgressChecker final : public MembersChecker {
   void on(const Moment& moment, const history::LogFile& event) {
     partitions_[event.topic].try_emplace(event.partition, moment.header.time_ns);
   }
+  // A log reports its file only with its first record.
+  void on(const Moment& moment, const history::PartitionDecided& event) {
+    partitions_[event.topic].try_emplace(event.partition, moment.header.time_ns);
+  }
   void on(const Moment& moment, const history::GroupPlanned& event) {
     plans_[event.group] = {moment.header.time_ns, event.partitions};
   }

@@ -113,6 +113,12 @@ void CoordinatorChecks::on(const Moment& moment, const history::LogTransaction& 
   fencing_.count_check();
   const auto& [epoch, given] = newest->second;
   if (event.epoch >= epoch) return;
+  // EndTxn returns the next epoch before the markers are written, and they end this write, too.
+  const auto is_ending = [&](const auto& each) {
+    const State& stored = each.second.stored;
+    return stored == State{event.producer_id, event.epoch + 1, "PrepareAbort"};
+  };
+  if (epoch == event.epoch + 1 && std::ranges::any_of(known_, is_ending)) return;
   Finding finding = finding_at(
       moment, {.partition = partition, .from = event.first_offset, .end = event.first_offset + 1},
       "fenced-producer-writes-nothing",

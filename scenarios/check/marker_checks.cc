@@ -33,6 +33,11 @@ bool MarkerChecks::may_lack_marker(const OpenTransactions::Place& open) const {
   return lost != lost_ns_.end() && open.transaction.since_ns <= lost->second;
 }
 
+void MarkerChecks::on(const Moment&, const history::LogCompacted& event) {
+  Offset& end = compacted_ends_[{event.topic, event.partition}];
+  end = std::max(end, event.end_offset);
+}
+
 void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
   const TopicPartition partition{event.topic, event.partition};
   if (!logs_.leads(moment.header.node, partition)) return;
@@ -45,6 +50,9 @@ void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
         fmt::format("at most {}", event.high_watermark), std::to_string(event.last_stable_offset)));
   for (const LoggedTransaction& open : logs_.open_at(moment.header.node, partition)) {
     if (open.first_offset >= stable) continue;
+    // Compaction may have removed its records before its marker was lost.
+    if (may_lack_marker({partition, open}) && open.first_offset < compacted_ends_[partition])
+      continue;
     Finding finding = finding_at(
         moment, {.partition = partition, .from = open.first_offset, .end = open.first_offset + 1},
         "stable-offset-waits",

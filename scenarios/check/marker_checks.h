@@ -20,6 +20,7 @@ class MarkerChecks final : public Checker {
   MarkerChecks(const OpenTransactions& logs, const ReplacedCoordinators& replaced)
       : logs_(logs), replaced_(replaced) {}
 
+  void on(const Moment& moment, const history::LogCompacted& event);
   void on(const Moment& moment, const history::StableRead& event);
   void on(const Moment& moment, const history::LogTransaction& event);
   void on(const Moment& moment, const history::LeaderBegan& event);
@@ -64,6 +65,7 @@ class MarkerChecks final : public Checker {
   std::map<TopicPartition, std::map<ProducerId, Marker>> markers_;
   std::map<TopicPartition, Offset> stable_;    // the last stable offset in replies to readers
   std::map<TopicPartition, int64_t> lost_ns_;  // time of the latest loss
+  std::map<TopicPartition, Offset> compacted_ends_;
   std::map<ProducerId, Decision> decisions_;
   int64_t tail_ns_ = 0;
   int64_t bound_ns_ = 0;

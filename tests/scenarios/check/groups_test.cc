@@ -605,6 +605,23 @@ TEST(GroupCheckers, Gp7_gives_a_group_time_to_hear_of_new_partitions) {
   }
 }
 
+TEST(GroupCheckers, Gp7_knows_a_new_partition_although_it_gets_the_first_record) {
+  GroupStory story({.faults_expected = false, .pace = {.metadata_age_ns = 60'000'000'000}});
+  story.make_reader();
+  for (const int32_t partition : {0, 1})
+    story.tell(Story::kBroker, history::PartitionDecided{"later", partition, 1, 0, 0, {1}});
+  for (const int32_t partition : {1, 0})
+    story.tell(Story::kBroker, history::LogFile{"later", partition, "later/0.log", 0});
+  story.plan(2, 1, 2);
+  story.tell(
+      3, history::GroupAssigned{"g", "m3", 2, {"orders", "later"}, {{"orders", 0}, {"later", 0}}});
+  story.tail();
+  story.time_ns += 10'000'000'000;
+  story.read(3, 0, {1, 2, 3}, 2);
+  story.read_through(3, 2);
+  EXPECT_EQ(story.end().property("Gp7")->violations, 0u);
+}
+
 TEST(GroupCheckers, Gp7_trips_on_a_partition_that_nobody_reads) {
   GroupStory story;
   story.join(3, 1);

@@ -361,6 +361,19 @@ TEST(TransactionCheckers, T6_trips_on_a_producer_that_writes_although_it_was_loc
   expect_violated(story, "T6");
 }
 
+TEST(TransactionCheckers, T6_permits_a_late_write_until_the_markers_of_its_abort_are_written) {
+  for (const bool is_complete : {false, true}) {
+    TransactionStory story;
+    story.decide("Ongoing");
+    story.end("abort");
+    story.decide("PrepareAbort", TransactionDecided::kStored, 6);
+    story.tell(Story::kProducer, history::IdentityGiven{"t", kId, 6});
+    if (is_complete) story.decide("CompleteAbort", TransactionDecided::kStored, 6);
+    story.log(Story::kBroker, "begun", 0, -1, 5);
+    EXPECT_EQ(violated(static_cast<Story&>(story).end()), is_complete ? "T6" : "");
+  }
+}
+
 TEST(TransactionCheckers, T6_trips_on_a_producer_that_nobody_else_has_locked_out) {
   for (const bool has_rival : {false, true}) {
     TransactionStory story;
@@ -405,6 +418,23 @@ TEST(TransactionCheckers, T5_and_T7_expect_no_end_of_a_transaction_whose_marker_
     const CheckReport report = static_cast<Story&>(story).end();
     EXPECT_EQ(report.property("T5")->violations, 0U) << kept;
     EXPECT_EQ(report.property("T7")->violations, 0U) << kept;
+  }
+}
+
+TEST(TransactionCheckers, T4_excuses_a_compacted_transaction_whose_marker_is_lost) {
+  for (const bool is_compacted : {false, true}) {
+    TransactionStory story;
+    story.log(Story::kBroker, "begun", 0, -1);
+    story.write_two("commit", "committed");
+    story.decide("Ongoing");
+    story.decide("PrepareCommit");
+    story.log(Story::kBroker, "committed", 0, 3);
+    if (is_compacted) story.tell(Story::kBroker, history::LogCompacted{"orders", 0, 0, 2, {}, {}});
+    story.crash("power_loss");
+    story.recover(2);
+    story.stable_read(Story::kBroker, 2, 2);
+    const CheckReport report = static_cast<Story&>(story).end();
+    EXPECT_EQ(report.property("T4")->violations, is_compacted ? 0U : 1U);
   }
 }
 
