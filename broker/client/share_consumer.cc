@@ -119,8 +119,11 @@ Task<Result<std::map<int32_t, std::set<ShareConsumer::PartitionId>>>> ShareConsu
     if (!leaders) continue;
     for (const PartitionId& each : assigned_) {
       const auto index = static_cast<size_t>(each.second);
-      if (each.first == *id && index < leaders->size() && (*leaders)[index].broker_id >= 0)
+      if (each.first != *id) continue;
+      if (index < leaders->size() && (*leaders)[index].broker_id >= 0)
         led[(*leaders)[index].broker_id].insert(each);
+      else
+        cluster_.invalidate(topic);  // otherwise it would wait for metadata.max.age.ms
     }
   }
   co_return led;

@@ -52,7 +52,7 @@ INSTANTIATE_TEST_SUITE_P(
                     "playground", "swarm", "swarm-in-budget", "swarm-everything", "failover-storm",
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
-                    "poison-records", "streams/errors-from-logs", "streams/alerts",
+                    "poison-records", "queue-storm", "streams/errors-from-logs", "streams/alerts",
                     "streams/clicks-per-page", "streams/recommendations",
                     "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
@@ -75,9 +75,10 @@ INSTANTIATE_TEST_SUITE_P(
 // kill during a truncation, equal retries at two leaders, and coordinators that were replaced.
 TEST(ShippedSeeds, that_once_failed_end_as_expected) {
   const std::pair<const char*, std::vector<int>> kSeeds[] = {
-      {"swarm-everything", {1028,     1081,     1084,     1085,     1216,     50537,    12250097,
-                            12250380, 12250524, 12250788, 12251019, 12251047, 12260396, 12270213,
-                            12270383, 12270446, 12270717, 12290315, 12290621, 12300291, 12300427}},
+      {"swarm-everything",
+       {1028,     1081,     1084,     1085,     1216,     50537,    12250097, 12250380, 12250524,
+        12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446, 12270717, 12290315,
+        12290621, 12300291, 12300427, 12400096, 12400468, 12400858, 12401046}},
       {"failover-storm",
        {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804, 12270056,
         12270168, 12270431, 12270575, 12270587, 12270620, 12280556, 12281207}},
@@ -90,6 +91,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"click-stream", {2748, 2877}},
       {"log-collection", {1024, 1121, 1274}},
       {"work-queue", {2, 43}},
+      {"queue-storm", {1, 2}},
       {"zombies", {12250063, 12270052}},
   };
   for (const auto& [scenario, seeds] : kSeeds) {
