@@ -1,0 +1,66 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Looks for false alarms: runs the scenarios of --patches, in the same proportions, without any planted error. A seed that
+fails shows either a real bug or a wrong checker. Exits with 1 if there is one.
+
+Usage: unpatched.py FIRST [--seeds 5000] [--jobs N]. Choose a FIRST seed that nobody has used. Results are stored in
+build/mutants as they arrive, so that an interrupted campaign continues where it was.
+"""
+from __future__ import annotations
+
+import argparse
+import collections
+import hashlib
+import itertools
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+
+import everywhere
+
+
+def shares(seeds: int) -> dict[str, int]:
+    """Returns the number of seeds for each scenario."""
+    return dict(collections.Counter(name for name, _ in itertools.islice(everywhere.turns(), seeds)))
+
+
+def failures_of(results: pathlib.Path, seeds: range) -> dict[int, str]:
+    """Returns the seeds that failed. A seed without an outcome counts as failed."""
+    lines = results.read_text(encoding="utf-8").splitlines()[1:] if results.exists() else []
+    outcomes = [json.loads(line) for line in lines]
+    missing = set(seeds) - {each["seed"] for each in outcomes}
+    return dict.fromkeys(sorted(missing), "has no outcome") | everywhere.failures_in(outcomes)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="./dev mutants --unpatched", description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("first", type=int, help="the first seed of each scenario")
+    parser.add_argument("--seeds", type=int, default=5000, help="number of seeds of all scenarios together")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="number of processes")
+    options = parser.parse_args()
+    built = everywhere.BUILD / "bin" / "faultline"
+    build = hashlib.sha256(built.read_bytes()).hexdigest()[:12]
+    home = everywhere.HOME.with_name("unpatched") / f"{build}-{options.first}-{options.seeds}"
+    home.mkdir(parents=True, exist_ok=True)
+    program = shutil.copy(built, home)  # so that you can build meanwhile
+    failed = 0
+    for scenario, count in shares(options.seeds).items():
+        seeds = range(options.first, options.first + count)
+        results = home / f"{scenario.replace('/', '-')}.jsonl"
+        subprocess.run([program, "check", f"scenarios/{scenario}.json", "--seeds", f"{seeds[0]}..{seeds[-1]}", "--jobs", str(options.jobs),
+                        "--resume", str(results)], cwd=everywhere.ROOT, stdout=subprocess.DEVNULL, check=False)
+        failures = failures_of(results, seeds)
+        failed += len(failures)
+        print(f"{scenario:26} {count:5} seeds, {len(failures)} failed", flush=True)
+        for seed, rule in failures.items():
+            print(f"  faultline why scenarios/{scenario}.json --seed {seed}   # {rule}", flush=True)
+    print(f"\n{failed} of {options.seeds} seeds failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
