@@ -7,7 +7,7 @@ faultline_library(
        check_high_watermark.cc check_liveness.cc check_lost_writes.cc check_offsets.cc check_operations.cc check_restarts.cc check_order.cc
        check_read_your_acks.cc check_rebalance.cc check_recovery.cc check_retention.cc check_served_groups.cc check_served_reads.cc check_served_sends.cc check_snapshots.cc check_time_search.cc checkers.cc client_events.cc client_history.cc
        coordinator_checks.cc election_checks.cc event_bus.cc group_checks.cc leader_reads.cc ledger.cc log_events.cc marker_checks.cc availability_checks.cc open_transactions.cc partition_events.cc partition_history.cc reachability.cc read_offsets.cc replica_checks.cc
-       check_aborted_lists.cc check_ballots.cc check_group_changes.cc check_partition_elections.cc check_rebuilt_logs.cc check_watermarks.cc
+       check_aborted_lists.cc check_ballots.cc check_group_changes.cc check_partition_elections.cc check_eligible_leaders.cc check_rebuilt_logs.cc check_watermarks.cc
        replica_history.cc report.cc share_checks.cc suite.cc transaction_checks.cc vote_checks.cc
   HDRS account.h account_keeper.h by_partition.h checker.h claim.h client_events.h client_history.h disturbance.h duration_counts.h event_bus.h events.h
        coordinator_checks.h election_checks.h finding.h group_checks.h group_places.h leader_reads.h ledger.h log_events.h lost_joins.h marker_checks.h moment.h availability_checks.h open_transactions.h

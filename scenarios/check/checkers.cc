@@ -56,6 +56,10 @@ std::unique_ptr<Checker> make_replica_checks(EventBus& bus, const Sources& sourc
                                    sources.reach);
 }
 
+std::unique_ptr<Checker> make_eligible_leaders(EventBus& bus, const Sources& sources) {
+  return make_eligible_leaders_checker(bus, sources.options.has_unclean_elections);
+}
+
 template <std::unique_ptr<PropertyChecker> (*kMake)(EventBus& bus, ServiceSources sources)>
 std::unique_ptr<Checker> make_service_checks(EventBus& bus, const Sources& sources) {
   return kMake(bus, {sources.options.neglect, sources.options.pace, sources.reach,
@@ -114,6 +118,7 @@ constexpr Row kRows[] = {
     {"L4", kCluster, make_service_checks<make_served_sends_checker>},
     {"L4", kCluster, make_service_checks<make_served_reads_checker>},
     {"L4", kCluster, make_service_checks<make_served_groups_checker>},
+    {"I3", kCluster, make_eligible_leaders},
     {"I9", kCluster, make_plain<VoteChecks>},
     {"L2", kCluster, make_election_checks},
     {"Gp1 Gp2 Gp3 Gp4 Gp5 Gp6 Gp7 Gp8 Gp9", kAlways, make_group_checks},

@@ -168,6 +168,13 @@ inline constexpr Rule kRules[] = {
     {"leader-commits-first", "a follower commits only what a leader has committed", Rule::kStep},
     {"leader-was-eligible", "a clean election chooses a replica that is in sync or eligible",
      Rule::kStep},
+    {"unclean-election-permitted",
+     "unless the settings permit it, no election passes over a replica that has all committed "
+     "records",
+     Rule::kStep},
+    {"eligible-not-in-sync", "a replica is in sync or an eligible leader, but not both",
+     Rule::kStep},
+    {"crashed-broker-not-eligible", "a broker that returns from a crash is not an eligible leader"},
     {"new-leader-new-epoch", "each change of the leader starts a new epoch", Rule::kStep},
     {"rebuilt-state-matches-log",
      "after a recovery or truncation, a log knows its producers, transactions and epochs",

@@ -112,6 +112,39 @@ bool is_election_wrong(const PartitionDecided& next, std::string_view rule) {
   return !breach(story, rule).empty();
 }
 
+TEST(Steps, an_unclean_election_waits_for_an_eligible_replica_that_is_down) {
+  for (const int variant : {0, 1, 2}) {
+    CheckSuite::Options options = cluster();
+    options.has_unclean_elections = variant == 1;
+    Story story(options);
+    story.tell(1, BrokerDecided{2, 10, "fenced"});
+    story.tell(1, PartitionDecided{"orders", 0, -1, 4, 9, {}, {2}, false});
+    story.tell(2, NodeCrashed{"b2", "kill"});
+    if (variant == 2) story.tell(2, NodeStarted{"b2"});
+    story.tell(1, PartitionDecided{"orders", 0, 3, 5, 10, {3}, {}, true});
+    EXPECT_EQ(breach(story, "unclean-election-permitted").empty(), variant != 0) << variant;
+  }
+}
+
+TEST(Steps, an_eligible_replica_is_not_in_sync) {
+  EXPECT_FALSE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {3}, false}, "eligible-not-in-sync"));
+  EXPECT_TRUE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {2}, false}, "eligible-not-in-sync"));
+}
+
+TEST(Steps, a_broker_stays_eligible_only_after_a_clean_stop) {
+  for (const bool was_clean : {false, true}) {
+    for (const bool stays : {false, true}) {
+      Story story(cluster());
+      story.tell(1, PartitionDecided{"orders", 0, -1, 4, 9, {}, {2}, false});
+      story.tell(2, NodeStarted{"b2"});
+      if (!stays) story.tell(1, PartitionDecided{"orders", 0, -1, 4, 10, {}, {}, false});
+      story.tell(1, BrokerDecided{2, 20, "fenced"});
+      story.tell(2, LogRecovered{"orders", 0, 0, 0, was_clean, {}, 0});
+      EXPECT_EQ(breach(story, "crashed-broker-not-eligible").empty(), was_clean || !stays);
+    }
+  }
+}
+
 TEST(Steps, an_election_chooses_an_eligible_replica_in_a_new_epoch) {
   EXPECT_FALSE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {}, false}, "leader-was-eligible"));
   EXPECT_FALSE(is_election_wrong({"orders", 0, 3, 5, 10, {3}, {}, true}, "leader-was-eligible"));

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// I3. A wrong list of eligible leaders costs records only if several more faults follow.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "scenarios/check/step_checks.h"
+
+namespace faultline::check {
+namespace {
+
+class EligibleLeadersChecker final : public PropertyChecker {
+ public:
+  explicit EligibleLeadersChecker(bool has_unclean_elections)
+      : PropertyChecker("I3"), may_pass_over_(has_unclean_elections) {}
+
+  void on(const Moment& moment, const history::NodeStarted&) {
+    brokers_[moment.header.node].is_down = false;
+    brokers_[moment.header.node].is_registered = false;
+  }
+  void on(const Moment& moment, const history::NodeCrashed&) { go_down(moment); }
+  void on(const Moment& moment, const history::NodeStopped&) { go_down(moment); }
+  // A reassignment may remove the last eligible replica.
+  void on(const Moment&, const history::OperationAsked& event) {
+    may_pass_over_ |= event.what == history::OperationAsked::kReassignPartitions;
+  }
+
+  void on(const Moment&, const history::BrokerDecided& event) {
+    Broker& broker = brokers_[event.broker];
+    if (std::exchange(broker.epoch, event.epoch) == event.epoch) return;
+    broker.is_registered = true;
+    for (const auto& [id, partition] : partitions_)
+      if (std::ranges::count(partition.eligible, event.broker) > 0)
+        broker.still_eligible.insert(id);
+  }
+
+  // A broker opens its logs after its registration.
+  void on(const Moment& moment, const history::LogRecovered& event) {
+    Broker& broker = brokers_[moment.header.node];
+    const TopicPartition id{event.topic, event.partition};
+    if (broker.still_eligible.erase(id) == 0 || !broker.is_registered) return;
+    count_check();
+    if (!event.was_clean)
+      violated(
+          finding_at(moment, {.partition = id}, "crashed-broker-not-eligible", "",
+                     fmt::format("node {} has registered after a crash, and may still be elected "
+                                 "as if it had all committed records",
+                                 moment.header.node)));
+  }
+
+  void on(const Moment& moment, const history::PartitionDecided& event) {
+    const TopicPartition id{event.topic, event.partition};
+    const history::PartitionDecided before = std::exchange(partitions_[id], event);
+    for (const int32_t member : before.eligible)
+      if (std::ranges::count(event.eligible, member) == 0)
+        brokers_[member].still_eligible.erase(id);
+    count_check();
+    for (const int32_t member : event.eligible)
+      if (std::ranges::count(event.in_sync, member) > 0)
+        violated(finding_at(moment, {.partition = id}, "eligible-not-in-sync", "",
+                            fmt::format("the controllers list node {} as both", member)));
+    // Changes that are committed together are reported as one.
+    if (event.is_unclean && !may_pass_over_ && event.leader != before.leader &&
+        event.partition_epoch == before.partition_epoch + 1)
+      judge_unclean(moment, before, event.leader);
+  }
+
+ private:
+  struct Broker {
+    int64_t epoch = -1;
+    bool is_down = false;
+    bool is_registered = false;               // its last process
+    std::set<TopicPartition> still_eligible;  // ever since that registration
+  };
+
+  void go_down(const Moment& moment) {
+    brokers_[moment.header.node].is_down = true;
+    brokers_[moment.header.node].still_eligible.clear();
+  }
+
+  // The controllers cannot know that a broker has lost anything before it is back.
+  void judge_unclean(const Moment& moment, const history::PartitionDecided& before,
+                     int32_t leader) {
+    for (const int32_t member : before.in_sync.empty() ? before.eligible : before.in_sync)
+      if (brokers_[member].is_down && brokers_[member].is_registered)
+        return violated(
+            finding_at(moment, {.partition = {before.topic, before.partition}},
+                       "unclean-election-permitted", "",
+                       fmt::format("the controllers elect node {} instead of waiting for node {}",
+                                   leader, member)));
+  }
+
+  bool may_pass_over_ = false;
+  std::map<int32_t, Broker> brokers_;
+  std::map<TopicPartition, history::PartitionDecided> partitions_;
+};
+
+}  // namespace
+
+std::unique_ptr<Checker> make_eligible_leaders_checker(EventBus& bus, bool has_unclean_elections) {
+  return subscribed<EligibleLeadersChecker>(bus, has_unclean_elections);
+}
+
+}  // namespace faultline::check
