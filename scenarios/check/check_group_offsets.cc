@@ -288,8 +288,13 @@ class ResumptionChecker final : public PropertyChecker {
       readers_[reader_of(moment)].erase(partition_of(each));
   }
   void on(const Moment& moment, const history::CommittedFound& event) {
-    for (const history::GroupOffset& each : event.offsets)
-      if (Start* start = find(moment, partition_of(each))) start->committed = each.offset;
+    for (const history::GroupOffset& each : event.offsets) {
+      Start* const start = find(moment, partition_of(each));
+      if (start == nullptr) continue;
+      // A member that asks again, as after an aborted transaction, starts over.
+      if (start->committed && each.offset >= 0) start->reset_to.reset();
+      start->committed = each.offset;
+    }
   }
   void on(const Moment& moment, const history::PositionReset& event) {
     Start* start = find(moment, partition_of(event));

@@ -402,6 +402,21 @@ TEST(GroupCheckers, Gp4_lets_a_member_go_on_with_what_nobody_else_has_had) {
   }
 }
 
+TEST(GroupCheckers, Gp4_lets_a_member_ask_its_group_again_before_its_first_fetch) {
+  for (const bool asks_again : {false, true}) {
+    GroupStory story;
+    story.make_reader();
+    story.revoke(3, {0});
+    story.join(4, 2);
+    story.assign(4, 2, {0});
+    story.find(4, 3);
+    story.tell(4, history::PositionReset{"orders", 0, 2, "log truncation"});
+    if (asks_again) story.find(4, 3);
+    story.tell(4, history::FetchSent{"orders", 0, 3});
+    EXPECT_EQ(story.end().property("Gp4")->violations, asks_again ? 0U : 1U);
+  }
+}
+
 TEST(GroupCheckers, Gp4_lets_an_application_say_where_its_member_begins) {
   GroupStory story;
   story.join(4, 1);
