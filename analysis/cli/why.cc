@@ -18,6 +18,8 @@
 #include "analysis/why/recorded_run.h"
 #include "analysis/why/why_text.h"
 #include "scenarios/run/applications.h"
+#include "scenarios/run/budget.h"
+#include "scenarios/run/knobs.h"
 #include "scenarios/run/session.h"
 #include "scenarios/schema/encoding.h"
 
@@ -81,6 +83,8 @@ void add_difference(const sim::RunFile& run, uint64_t runs_max,
                    : !search::violates(result.report, told.property_id);
   };
   why::Failure failure{told.finding, told.violations, shown->index};
+  failure.permits_unclean_elections = scenarios::permits_unclean_elections(
+      scenarios::with_settings(*scenario, scenarios::draw_settings(*scenario, run.info.seed)));
   if (!told.violations.empty()) {
     Result<why::Traffic> traffic = why::traffic_of(run);
     if (traffic)

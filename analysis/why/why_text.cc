@@ -147,8 +147,9 @@ std::string difference_text(const Explanation& told, const TextOptions& options)
   if (difference.decision) {
     const Decision& decision = *difference.decision;
     const std::string what = fmt::format(
-        "{} {}, {}{}", decision.lasts() ? "since" : "at", time_text(told, decision.time_ns),
-        decision.nature == Decision::kFinding ? "" : decision.who + " ", decision.what);
+        fmt::runtime(decision.nature == Decision::kFinding ? "{} {} on {}, {}" : "{} {}, {} {}"),
+        decision.lasts() ? "since" : "at", time_text(told, decision.time_ns), decision.who,
+        decision.what);
     const std::string_view label = is_missing(difference) ? "missing"
                                    : decision.is_wrong()  ? "decision"
                                                           : "differs";

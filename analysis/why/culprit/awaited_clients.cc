@@ -4,7 +4,7 @@
 #include <map>
 
 #include "analysis/why/culprit/attempts.h"
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/server/server_events.h"
 #include "broker/wire/messages/find_coordinator.h"
 #include "broker/wire/messages/metadata.h"
@@ -16,6 +16,27 @@ using namespace history;
 using wire::ApiKey;
 
 constexpr int kRefusalsMin = 5;  // fewer are normal while a leader or coordinator changes
+
+// After these, a client has to send another request, or send it to another broker.
+constexpr std::string_view kErrorsOfClients[] = {"NOT_LEADER_OR_FOLLOWER",
+                                                 "NOT_COORDINATOR",
+                                                 "NOT_CONTROLLER",
+                                                 "FENCED_LEADER_EPOCH",
+                                                 "ILLEGAL_GENERATION",
+                                                 "UNKNOWN_MEMBER_ID",
+                                                 "MEMBER_ID_REQUIRED",
+                                                 "FENCED_MEMBER_EPOCH",
+                                                 "STALE_MEMBER_EPOCH",
+                                                 "OFFSET_OUT_OF_RANGE",
+                                                 "OUT_OF_ORDER_SEQUENCE_NUMBER",
+                                                 "UNKNOWN_PRODUCER_ID",
+                                                 "INVALID_PRODUCER_EPOCH",
+                                                 "PRODUCER_FENCED",
+                                                 "STALE_BROKER_EPOCH",
+                                                 "INVALID_FETCH_SESSION_EPOCH",
+                                                 "FETCH_SESSION_ID_NOT_FOUND",
+                                                 "INVALID_SHARE_SESSION_EPOCH",
+                                                 "SHARE_SESSION_NOT_FOUND"};
 
 class ClientsDetective : public Detective {
  public:
@@ -45,6 +66,9 @@ class ClientsDetective : public Detective {
     // A broker that does not lead is right to say so.
     const PartitionDecided& decided = cluster_.decided(subject_.partition);
     if (decided.leader >= 0 && decided.leader != node()) return;
+    if (!refused->error.starts_with("NOT_") && has_traffic() &&
+        std::ranges::count(kErrorsOfClients, refused->error) > 0)
+      return;
     Refusals& refusals = refusals_[refused->api];
     if (refusals.first.what != what) refusals = {this_step(std::move(what))};
     ++refusals.count;
@@ -66,13 +90,20 @@ class ClientsDetective : public Detective {
     std::map<int64_t, Decision>& sends = sends_[node()];
     if (sends.contains(event.send_id)) sends.erase(sends.begin(), sends.upper_bound(event.send_id));
   }
+  void on(const GroupJoining& event) {
+    if (is_subject_group(event.group)) joins_.emplace(node(), this_step());
+  }
   void on(const GroupAssigned& event) {
+    joins_.erase(node());
     const GroupPartition own{subject_.partition.topic, subject_.partition.partition};
     needs_.erase({node(), ApiKey::kFetch});
     if (std::ranges::count(event.partitions, own) > 0)
       needs_[{node(), ApiKey::kFetch}] = this_step();
   }
   void on(const GroupRevoked& event) {
+    if (event.reason == "lost" && is_subject_group(event.group))
+      joins_.emplace(node(), this_step());
+    if (event.reason == "left") joins_.erase(node());
     if (std::ranges::count(event.partitions, subject_.partition,
                            [](const auto& each) { return id_of(each); }) > 0)
       needs_.erase({node(), ApiKey::kFetch});
@@ -82,7 +113,7 @@ class ClientsDetective : public Detective {
   void on(const NodeCrashed&) { forget(); }
   void on(const NodeStopped&) { forget(); }
 
-  std::optional<Decision> awaited() {
+  std::optional<Decision> awaited() override {
     for (const auto& [api, refusals] : refusals_)
       if (refusals.count >= kRefusalsMin && now_ns() - refusals.last_ns < kPatienceNs)
         if (auto step = repeated(refusals.first, refusals.first.who, refusals.first.what))
@@ -101,6 +132,7 @@ class ClientsDetective : public Detective {
 
   void forget() {
     sends_.erase(node());
+    joins_.erase(node());
     needs_.erase({node(), ApiKey::kFetch});
   }
   Decision step_of(const Passage& passage) const {
@@ -121,10 +153,7 @@ class ClientsDetective : public Detective {
       if (series.failures < kRefusalsMin || now_ns() - series.sent.time_ns > kPatienceNs) continue;
       if (key.api == ApiKey::kMetadata || !is_calm()) continue;
       const std::string_view api = wire::api_info(key.api).name;
-      const bool is_misdirected =
-          series.error == "NOT_LEADER_OR_FOLLOWER" || series.error == "NOT_COORDINATOR" ||
-          series.error == "FENCED_LEADER_EPOCH" || series.error == "ILLEGAL_GENERATION" ||
-          series.error == "UNKNOWN_MEMBER_ID" || series.error == "NOT_CONTROLLER";
+      const bool is_misdirected = std::ranges::count(kErrorsOfClients, series.error) > 0;
       const Decision since = step_of(series.failing_since);
       std::optional<Decision> step =
           is_misdirected ? repeated(since, name(key.client),
@@ -159,6 +188,10 @@ class ClientsDetective : public Detective {
   }
 
   std::optional<Decision> unsent() const {
+    for (const auto& [member, since] : joins_)
+      if (auto step = owed(since, name(member), "does not finish joining " + subject_.name);
+          step && is_calm())
+        return step;
     for (const auto& [need, since] : needs_) {
       const auto [client, api] = need;
       const int32_t leader = cluster_.decided(subject_.partition).leader;
@@ -174,6 +207,7 @@ class ClientsDetective : public Detective {
   Attempts attempts_;
   // Which broker has sent a client to which node last, and when.
   std::map<std::pair<int32_t, int32_t>, std::pair<int32_t, int64_t>> directions_;
+  std::map<int32_t, Decision> joins_;         // since when a node is outside of its group
   std::map<std::string, Refusals> refusals_;  // for the partition of the finding, by API
   std::map<int32_t, std::map<int64_t, Decision>> sends_;  // to it after the last ack, by node
   std::map<std::pair<int32_t, ApiKey>, Decision> needs_;  // since when a node waits for it
@@ -181,10 +215,9 @@ class ClientsDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> awaited_by_clients(const RunEvents& events, const Failure& failure) {
-  ClientsDetective detective(events, failure);
-  detective.search<wire::FindCoordinatorRequest, wire::MetadataRequest>(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> awaited_by_clients(const Case& shared) {
+  return std::make_unique<
+      Following<ClientsDetective, wire::FindCoordinatorRequest, wire::MetadataRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -2,7 +2,7 @@
 // Finds a transaction or a rebalance that its coordinator does not end.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/write_txn_markers.h"
 
 namespace faultline::why {
@@ -53,7 +53,7 @@ class EndsDetective : public Detective {
     if (is_subject_group(event.group)) waits_.erase("rebalance");
   }
 
-  std::optional<Decision> awaited() const {
+  std::optional<Decision> awaited() override {
     if (!is_calm()) return std::nullopt;
     std::optional<Decision> oldest;
     for (const auto& [key, wait] : waits_) {
@@ -80,10 +80,8 @@ class EndsDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> awaited_by_coordinators(const RunEvents& events, const Failure& failure) {
-  EndsDetective detective(events, failure);
-  detective.search<wire::WriteTxnMarkersRequest>(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> awaited_by_coordinators(const Case& shared) {
+  return std::make_unique<Following<EndsDetective, wire::WriteTxnMarkersRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "analysis/why/culprit/attempts.h"
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 
 namespace faultline::why {
 namespace {
@@ -19,11 +19,20 @@ class WaitsDetective : public Detective {
 
   void on_passage(const Passage& passage) { attempts_.read(passage, exchange()); }
   void on_sent(const wire::FetchRequest& request) {
+    std::set<TopicPartition>& session = sessions_[{node(), exchange().server}];
+    const bool is_of_quorum =
+        request.topics.size() == 1 && id_in(request.topics[0], 0).topic == kMetadataTopic;
+    if (is_of_quorum || !is_of_follower(request)) return;
+    fetched_ns_[{node(), exchange().server}] = now_ns();
+    if (request.session_epoch <= 0) session.clear();
+    for (const auto& topic : request.forgotten_topics_data)
+      for (const int32_t partition : topic.partitions) session.erase(id_in(topic, partition));
     for (const auto& topic : request.topics)
-      for (const auto& each : topic.partitions)
-        fetched_[{node(),
-                  {cluster_.topic(topic.topic, topic.topic_id), each.partition},
-                  each.current_leader_epoch}] = each.fetch_offset;
+      for (const auto& each : topic.partitions) {
+        session.insert(id_in(topic, each.partition));
+        fetched_[{node(), id_in(topic, each.partition), each.current_leader_epoch}] =
+            each.fetch_offset;
+      }
   }
   void on(const NodeCrashed&) { down_since_[node()] = index_; }
   void on(const NodeStopped&) { down_since_[node()] = index_; }
@@ -48,7 +57,7 @@ class WaitsDetective : public Detective {
   void on(const LogDeleted& event) { partitions_[id_of(event)].copies.erase(node()); }
 
   // Prefers the partition of the finding. Others count only if no fault can explain their wait.
-  std::optional<Decision> awaited() const {
+  std::optional<Decision> awaited() override {
     if (const auto own = partitions_.find(subject_.partition); own != partitions_.end())
       if (std::optional<Decision> step = awaited_in(own->second, cluster_.decided(own->first)))
         return step;
@@ -84,7 +93,7 @@ class WaitsDetective : public Detective {
   // Returns what became of the requests that a node has sent since that event, or nothing if it has
   // stopped sending them.
   std::optional<std::string> fate_of(int32_t client, ApiKey api, uint64_t since) const {
-    if (failure_.traffic.passages.empty()) return "";
+    if (!has_traffic()) return "";
     const auto* const latest = attempts_.latest(client, api);
     if (latest == nullptr || latest->second.sent.before <= since) return std::nullopt;
     const auto& [key, series] = *latest;
@@ -128,6 +137,12 @@ class WaitsDetective : public Detective {
     const std::string id = name_of(decided);
     const std::optional<std::string> fate =
         fate_of(decided.leader, ApiKey::kAlterPartition, *partition.proposed_at);
+    const auto* const latest = attempts_.latest(decided.leader, ApiKey::kAlterPartition);
+    if (!fate && latest != nullptr && latest->second.sent.before > *partition.proposed_at)
+      return owed(
+          *partition.proposed_at, name(decided.leader),
+          fmt::format("proposes an in-sync set for {}, gets an answer, and does not propose again",
+                      id));
     if (!fate)
       return owed(*partition.proposed_at, name(decided.leader),
                   fmt::format("has decided to change the in-sync set of {}, and does not send the "
@@ -150,7 +165,8 @@ class WaitsDetective : public Detective {
       since = std::max(since, *has);
     }
     for (const int32_t member : decided.in_sync)
-      if (member != decided.leader && !has_faults() && reported(member, decided) <= offset)
+      if (member != decided.leader && cluster_.healed_at({member, decided.leader}) &&
+          reported(member, decided) <= offset)
         return owed(
             since, name(member),
             fmt::format(
@@ -162,9 +178,17 @@ class WaitsDetective : public Detective {
                     name_of(decided), offset));
   }
 
+  // Returns whether the follower keeps fetching the partition, and the leader accepts that.
+  bool is_fetching(int32_t follower, const PartitionDecided& decided) const {
+    const std::pair link(follower, decided.leader);
+    const auto series = attempts_.all().find({follower, ApiKey::kFetch, decided.leader});
+    return sessions_.contains(link) && sessions_.at(link).contains(id_of(decided)) &&
+           now_ns() - fetched_ns_.at(link) < kPatienceNs && series->second.error.empty();
+  }
+
   // Returns the last offset that the follower has fetched in the present epoch.
   Offset reported(int32_t follower, const PartitionDecided& decided) const {
-    if (failure_.traffic.passages.empty()) return INT64_MAX;
+    if (!has_traffic()) return INT64_MAX;
     const auto found = fetched_.find({follower, id_of(decided), decided.epoch});
     return found == fetched_.end() ? -1 : found->second;
   }
@@ -178,8 +202,14 @@ class WaitsDetective : public Detective {
     const bool is_behind =
         lacks_since && now_ns() - events_.header(*lacks_since).time_ns > kPatienceNs;
     const std::optional<uint64_t> started = cluster_.up_since(follower);
-    const bool is_sound = !has_faults() && started && is_active(follower);
-    const uint64_t since = std::max({partition.led_at, started.value_or(0), last_healed()});
+    const std::optional<uint64_t> healed = cluster_.healed_at({follower, decided.leader});
+    const bool is_sound = healed && started && is_active(follower);
+    const uint64_t since = std::max({partition.led_at, started.value_or(0), healed.value_or(0)});
+    if (is_behind && is_sound && is_fetching(follower, decided) &&
+        reported(follower, decided) == end)
+      return owed(std::max(since, *lacks_since), name(decided.leader),
+                  fmt::format("leads {} and does not return offset {} to {}, which fetches it", id,
+                              end, name(follower)));
     if (is_behind && is_sound)
       return owed(std::max(since, *lacks_since), name(follower),
                   fmt::format("does not copy offset {} of {} from {}{}", end, id,
@@ -195,6 +225,11 @@ class WaitsDetective : public Detective {
       return owed(since, name(follower),
                   fmt::format("does not fetch {} from {} in epoch {}", id, name(decided.leader),
                               decided.epoch));
+    if (const auto copied = has_since(follower, decided, reported(follower, decided)))
+      if (auto step = owed(std::max(since, *copied), name(follower),
+                           fmt::format("has offset {} of {}, and does not fetch from there on",
+                                       reported(follower, decided), id)))
+        return step;
     return owed(
         std::max(since, partition.decided_at), name(decided.leader),
         fmt::format(
@@ -246,15 +281,17 @@ class WaitsDetective : public Detective {
   Attempts attempts_;
   std::map<int32_t, uint64_t> down_since_;  // by node
   std::map<TopicPartition, Partition> partitions_;
+  // By follower and leader: the partitions of their fetch session, and the time of its last
+  // request.
+  std::map<std::pair<int32_t, int32_t>, std::set<TopicPartition>> sessions_;
+  std::map<std::pair<int32_t, int32_t>, int64_t> fetched_ns_;
   std::map<std::tuple<int32_t, TopicPartition, LeaderEpoch>, Offset> fetched_;  // by follower
 };
 
 }  // namespace
 
-std::optional<Decision> awaited_by_partitions(const RunEvents& events, const Failure& failure) {
-  WaitsDetective detective(events, failure);
-  detective.search<wire::FetchRequest>(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> awaited_by_partitions(const Case& shared) {
+  return std::make_unique<Following<WaitsDetective, wire::FetchRequest>>(shared);
 }
 
 }  // namespace faultline::why

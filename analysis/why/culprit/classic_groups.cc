@@ -3,7 +3,7 @@
 // assignments to the members, and removes exactly the members that leave or fall silent.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/consumer_protocol.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/heartbeat.h"
@@ -27,6 +27,16 @@ std::string partitions_in(const Slice& bytes) {
   return text.empty() ? "no partitions" : text;
 }
 
+std::set<TopicPartition> owned_in(const wire::JoinGroupRequest& request) {
+  std::set<TopicPartition> owned;
+  for (const auto& each : request.protocols)
+    if (const auto subscription =
+            wire::decode_coordinator_value<wire::ConsumerProtocolSubscription>(each.metadata))
+      for (const auto& topic : subscription->owned_partitions)
+        for (const int32_t partition : topic.partitions) owned.insert({topic.topic, partition});
+  return owned;
+}
+
 class ClassicGroupsDetective : public Detective {
  public:
   using Detective::Detective;
@@ -41,6 +51,7 @@ class ClassicGroupsDetective : public Detective {
     if (request.member_id.empty()) return;
     Member& member = hear(group, request.member_id);
     member.session_ns = int64_t{request.session_timeout_ms} * 1'000'000;
+    member.owned = owned_in(request);
     member.subscriptions.clear();
     for (const auto& each : request.protocols) member.subscriptions.emplace(each.metadata.text());
   }
@@ -111,8 +122,8 @@ class ClassicGroupsDetective : public Detective {
       suspect(
           fmt::format("accepts a heartbeat of {} for generation {}, although group {} is in state "
                       "{} of generation {}",
-                      name(exchange().client), request.generation_id, request.group_id,
-                      coordinator.state.phase, coordinator.state.generation));
+                      client(), request.generation_id, request.group_id, coordinator.state.phase,
+                      coordinator.state.generation));
   }
 
   void on_delivered(const wire::HeartbeatRequest& request,
@@ -121,7 +132,40 @@ class ClassicGroupsDetective : public Detective {
         response.error_code == Error::kIllegalGeneration)
       dismissed_[request.member_id] = {request.generation_id, now_ns()};
   }
-  void on_sent(const wire::JoinGroupRequest& request) { dismissed_.erase(request.member_id); }
+  void on_sent(const wire::JoinGroupRequest& request) {
+    dismissed_.erase(request.member_id);
+    revoked_.erase(request.member_id);
+    const std::set<TopicPartition> owned = owned_in(request);
+    for (const TopicPartition& each : read_[request.member_id])
+      if (!owned.contains(each))
+        suspect(
+            fmt::format("joins group {} again without claiming {}, although it goes on reading it",
+                        request.group_id, each.to_string()));
+  }
+  void on(const history::GroupAssigned& event) {
+    std::set<TopicPartition>& read = read_[event.member] = {};
+    for (const history::GroupPartition& each : event.partitions) read.insert(id_of(each));
+  }
+  void on(const history::GroupRevoked& event) {
+    for (const history::GroupPartition& each : event.partitions)
+      read_[event.member].erase(id_of(each));
+    if (event.reason == "revoked" && is_subject_group(event.group) &&
+        is_judged(groups_[event.group]))
+      revoked_[event.member] = this_step();
+    else
+      revoked_.erase(event.member);
+  }
+  // KIP-429: a partition moves in two generations, and has no owner in the first.
+  void on(const history::SharePlanned& event) {
+    for (const auto& [id, member] : groups_[event.group].members)
+      for (const history::GroupPartition& each : event.partitions)
+        if (id != event.member && member.generation == event.generation &&
+            member.owned.contains(id_of(each)) && read_[id].contains(id_of(each)) &&
+            !read_[event.member].contains(id_of(each)))
+          suspect(fmt::format(
+              "leads group {} and assigns {} to another member, although {} still owns it",
+              event.group, name_of(each), name(member.node)));
+  }
   void on_sent(const wire::HeartbeatRequest& request) {
     constexpr int64_t kReactionNs = 50'000'000;
     const auto dismissed = dismissed_.find(request.member_id);
@@ -164,7 +208,15 @@ class ClassicGroupsDetective : public Detective {
           event.group));
   }
 
-  std::optional<Decision> awaited() {
+  std::optional<Decision> awaited() override {
+    for (const auto& [id, revoked] : revoked_)
+      for (auto& [group_id, group] : groups_)
+        if (group.members.contains(id) && now_ns() - group.members[id].heard.time_ns < kPatienceNs)
+          if (auto step =
+                  owed(revoked, revoked.who,
+                       fmt::format("has given up partitions of group {}, and does not join again",
+                                   group_id)))
+            return step;
     for (auto& [id, group] : groups_) {
       const auto [server, answered_ns] = group.last_heartbeat;
       if (!is_subject_group(id) || !is_judged(group) || server < 0 ||
@@ -194,6 +246,7 @@ class ClassicGroupsDetective : public Detective {
     Decision heard;
     int64_t session_ns = 0;
     int32_t generation = -1;
+    std::set<TopicPartition> owned;       // according to its last request
     std::set<std::string> subscriptions;  // of its last request, one for each protocol
     std::set<std::string> joined_with;    // in its generation
   };
@@ -223,25 +276,18 @@ class ClassicGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
+  std::map<std::string, std::set<TopicPartition>> read_;  // by member
+  std::map<std::string, Decision> revoked_;               // by member, since it has joined last
   std::map<std::string, std::pair<int32_t, int64_t>> dismissed_;  // generation and time, by member
 };
 
-std::optional<Decision> search(ClassicGroupsDetective& detective) {
-  return detective.search<wire::JoinGroupRequest, wire::SyncGroupRequest, wire::HeartbeatRequest,
-                          wire::LeaveGroupRequest, wire::ConsumerGroupHeartbeatRequest>(detective);
-}
-
 }  // namespace
 
-std::optional<Decision> suspect_of_classic_groups(const RunEvents& events, const Failure& failure) {
-  ClassicGroupsDetective detective(events, failure);
-  return search(detective);
-}
-
-std::optional<Decision> awaited_by_classic_groups(const RunEvents& events, const Failure& failure) {
-  ClassicGroupsDetective detective(events, failure);
-  search(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> detective_of_classic_groups(const Case& shared) {
+  return std::make_unique<Following<ClassicGroupsDetective, wire::JoinGroupRequest,
+                                    wire::SyncGroupRequest, wire::HeartbeatRequest,
+                                    wire::LeaveGroupRequest, wire::ConsumerGroupHeartbeatRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

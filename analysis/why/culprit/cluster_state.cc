@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
+#include "analysis/why/culprit/log_contents.h"
 #include "broker/wire/messages/metadata.h"
-#include "broker/wire/record_prefix.h"
 #include "broker/wire/records_metadata_topics.h"
-#include "broker/wire/state_log.h"
 #include "scenarios/check/event_bus.h"
 
 namespace faultline::why {
@@ -21,19 +20,14 @@ const typename Map::mapped_type& value_or_empty(const Map& map, const typename M
 
 }  // namespace
 
-std::vector<wire::BatchView> batches_in(const std::optional<Slice>& records) {
-  std::vector<wire::BatchView> batches;
-  Bytes rest = records ? records->view() : Bytes();
-  while (const std::optional<wire::BatchView> batch = wire::batch_at_start(rest)) {
-    batches.push_back(*batch);
-    rest = rest.subspan(batch->size());
-  }
-  return batches;
-}
-
 const StoredBatch* Replica::batch_at(Offset offset) const {
   const auto found = std::ranges::lower_bound(batches, offset, {}, &StoredBatch::last_offset);
   return found != batches.end() && found->base_offset <= offset ? &*found : nullptr;
+}
+
+bool Replica::has(const history::Batch& batch) const {
+  const StoredBatch* const stored = batch_at(batch.base_offset);
+  return stored != nullptr && stored->crc == batch.crc;
 }
 
 Offset Replica::watermark_before(uint64_t event) const {
@@ -65,15 +59,13 @@ void ClusterState::read(uint64_t index) {
                  { transactions_.on({events_.header(index_), index_}, event); });
 }
 
-void ClusterState::read(const Passage& passage, const Exchange& exchange) {
-  if (passage.stage != Passage::kDelivered || !exchange.response) return;
-  if (exchange.api == wire::ApiKey::kFetch && up_since(exchange.client))
-    if (const auto fetched =
-            Codec<wire::FetchResponse>::decode(*exchange.response, exchange.version))
-      learn_from(*fetched, exchange.client);
-  if (exchange.api != wire::ApiKey::kMetadata) return;
-  if (const auto known =
-          Codec<wire::MetadataResponse>::decode(*exchange.response, exchange.version))
+void ClusterState::read(const Passage& passage, DecodedExchange& decoded) {
+  if (passage.stage != Passage::kDelivered) return;
+  const int32_t client = decoded.exchange().client;
+  if (const auto* const fetched = decoded.response<wire::FetchRequest>();
+      fetched && up_since(client))
+    learn_from(*fetched, client);
+  if (const auto* const known = decoded.response<wire::MetadataRequest>())
     for (const auto& each : known->topics)
       if (each.name && each.topic_id != Uuid()) topics_[each.topic_id] = *each.name;
 }
@@ -125,9 +117,40 @@ Offset ClusterState::stable_offset(int32_t node, const TopicPartition& id, Offse
   return std::max(stable, replica(node, id).start);
 }
 
+bool ClusterState::is_committed(const TopicPartition& id, const history::Batch& batch) const {
+  const auto end = committed_.find(id);
+  return end != committed_.end() && batch.last_offset < end->second &&
+         replica(value_or_empty(last_leaders_, id).second, id).has(batch);
+}
+
 std::optional<uint64_t> ClusterState::up_since(int32_t node) const {
   const auto found = up_since_.find(node);
   return found == up_since_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::optional<uint64_t> ClusterState::healed_at(const std::vector<int32_t>& nodes) const {
+  const auto counts = [&](int32_t node) {
+    return nodes.empty() || node < 0 || std::ranges::count(nodes, node) > 0;
+  };
+  for (const auto& [fault, node] : faults_)
+    if (counts(node)) return std::nullopt;
+  uint64_t last = 0;
+  for (const auto& [node, index] : healed_at_)
+    if (counts(node)) last = std::max(last, index);
+  return last;
+}
+
+void ClusterState::on(const history::FaultInjected& event) {
+  faults_[event.fault] = node_;
+  constexpr std::string_view kHarmful[] = {"disk_full", "disk_death", "disk_replaced", "read_only",
+                                           "lost_write"};
+  if (event.what.ends_with("_error") || std::ranges::count(kHarmful, event.what) > 0)
+    bad_disks_.insert(node_);
+}
+
+void ClusterState::on(const history::FaultHealed& event) {
+  const auto fault = faults_.extract(event.fault);
+  healed_at_[fault ? fault.mapped() : node_] = index_;
 }
 
 Replica& ClusterState::change(const auto& event) {
@@ -140,7 +163,9 @@ void ClusterState::cut(Replica& replica, Offset end) const {
   while (!replica.batches.empty() && replica.batches.back().last_offset >= end)
     replica.batches.pop_back();
   replica.end = end;
-  replica.ends.insert({end, -1});
+  const bool has_last = !replica.is_compacted && end > replica.start && !replica.batches.empty() &&
+                        replica.batches.back().last_offset + 1 == end;
+  replica.ends.insert({end, has_last ? replica.batches.back().epoch : -1});
   replica.watermarks.emplace(index_, std::min(replica.watermark(), end));
   replica.rebuilt_at = index_;
 }
@@ -171,8 +196,8 @@ void ClusterState::on(const history::LogTruncated& event) { cut(change(event), e
 
 void ClusterState::on(const history::LogRecovered& event) {
   Replica& replica = change(event);
-  cut(replica, event.end_offset);
   replica.start = event.start_offset;
+  cut(replica, event.end_offset);
   replica.watermarks[index_] = event.high_watermark;
 }
 
@@ -202,6 +227,7 @@ void ClusterState::on(const history::LeaderBegan& event) {
   replica.led_epoch = event.epoch;
   replica.epoch_start = event.end_offset;
   const TopicPartition id{event.topic, event.partition};
+  last_leaders_[id] = std::max(last_leaders_[id], std::pair(event.epoch, node_));
   const bool is_latest = event.epoch >= decided(id).epoch;
   has_lost_state_ |=
       event.topic.starts_with("__") && is_latest && event.end_offset < committed_[id];

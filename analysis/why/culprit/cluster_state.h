@@ -9,19 +9,15 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/why/culprit/decoded_exchange.h"
 #include "analysis/why/run_events.h"
-#include "analysis/why/traffic.h"
 #include "broker/wire/messages/fetch.h"
-#include "broker/wire/record_batch.h"
 #include "scenarios/check/events.h"
 #include "scenarios/check/open_transactions.h"
 
 namespace faultline::why {
 
 inline constexpr std::string_view kMetadataTopic = "__cluster_metadata";
-
-// Returns the complete batches at the start of `records`.
-std::vector<wire::BatchView> batches_in(const std::optional<Slice>& records);
 
 struct StoredBatch : history::Batch {
   ProducerId producer = -1;
@@ -40,6 +36,10 @@ struct Replica {
 
   // Returns the batch that holds the offset, or null.
   const StoredBatch* batch_at(Offset offset) const;
+  bool has(const history::Batch& batch) const;
+  bool has_committed(const history::Batch& batch) const {
+    return has(batch) && batch.last_offset < watermark();
+  }
   Offset watermark() const { return watermark_before(UINT64_MAX); }
   Offset watermark_before(uint64_t event) const;
   // Returns the latest epoch up to `asked`, and where it ends. Returns nothing if retention or
@@ -66,7 +66,7 @@ class ClusterState {
   explicit ClusterState(const RunEvents& events) : events_(events) {}
 
   void read(uint64_t index);
-  void read(const Passage& passage, const Exchange& exchange);
+  void read(const Passage& passage, DecodedExchange& decoded);
 
   // Return an empty value for what is not known.
   const Replica& replica(int32_t node, const TopicPartition& id) const;
@@ -79,8 +79,15 @@ class ClusterState {
   const check::OpenTransactions& transactions() const { return transactions_; }
   // Returns the last stable offset of a replica whose high watermark is `watermark`.
   Offset stable_offset(int32_t node, const TopicPartition& id, Offset watermark) const;
+  // Returns whether the last leader has the batch, at an offset that a leader has committed.
+  bool is_committed(const TopicPartition& id, const history::Batch& batch) const;
   // Returns the event at which the process of the node started, or nothing if it is down.
   std::optional<uint64_t> up_since(int32_t node) const;
+  // Returns the event at which the last fault of these nodes ended, or nothing while one lasts.
+  // Without nodes: of all.
+  std::optional<uint64_t> healed_at(const std::vector<int32_t>& nodes = {}) const;
+  // Returns whether a fault has ever damaged the node's disk or made it return an error.
+  bool has_bad_disk(int32_t node) const { return bad_disks_.contains(node); }
   // Returns whether committed records of controllers or coordinators have been lost. From then on,
   // they may contradict their predecessors.
   bool has_lost_state() const { return has_lost_state_; }
@@ -101,6 +108,9 @@ class ClusterState {
   void on(const history::WatermarkMoved& event);
   void on(const history::ControllerState& event);
   void on(const history::PartitionDecided& event);
+  void on(const history::FaultInjected& event);
+  void on(const history::FaultHealed& event);
+  void on(const history::DiskDamaged&) { bad_disks_.insert(node_); }
   void on(const history::BrokerDecided& event) { brokers_[event.broker] = event; }
   void on(const history::VoteStored& event) { quorum_epochs_[node_] = event.epoch; }
   void on(const history::NodeStarted&) { up_since_[node_] = index_; }
@@ -116,9 +126,13 @@ class ClusterState {
       fetched_;
   std::map<TopicPartition, history::PartitionDecided> decided_;
   std::map<TopicPartition, Offset> committed_;
+  std::map<TopicPartition, std::pair<LeaderEpoch, int32_t>> last_leaders_;
   std::map<int32_t, history::BrokerDecided> brokers_;
   std::map<int32_t, uint64_t> up_since_;
   std::map<int32_t, LeaderEpoch> quorum_epochs_;
+  std::map<uint32_t, int32_t> faults_;     // the node of each that lasts
+  std::map<int32_t, uint64_t> healed_at_;  // by node
+  std::set<int32_t> bad_disks_;
   std::map<Uuid, std::string> topics_;
   check::OpenTransactions transactions_;
   bool has_lost_state_ = false;

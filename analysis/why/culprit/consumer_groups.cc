@@ -4,7 +4,7 @@
 // to another one, and that one reports it.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/heartbeat.h"
 
@@ -93,11 +93,11 @@ class ConsumerGroupsDetective : public Detective {
     for (const auto& [id, other] : group.members)
       for (const TopicPartition& each : given)
         if (&other != &member && is_recent(other) && read_[id].contains(each) &&
-            !member.given.contains(each) && !suspect_)
-          suspect_ = wrong_step(
+            !member.given.contains(each))
+          suspect(wrong_step(
               other.answered.index, name(other.node),
               fmt::format("reports to group {} that it has released {}, and goes on reading it",
-                          request.group_id, each.to_string()));
+                          request.group_id, each.to_string())));
     member.has_heard = false;
     change(group, member.given, given);
   }
@@ -114,7 +114,7 @@ class ConsumerGroupsDetective : public Detective {
     member.given = member.reported = read_[request.member_id];
   }
 
-  std::optional<Decision> awaited() {
+  std::optional<Decision> awaited() override {
     for (auto& [id, group] : groups_) {
       if (!is_subject_group(id)) continue;
       if (!subject_.partition.topic.empty()) return awaited_for(id, group, subject_.partition);
@@ -145,8 +145,7 @@ class ConsumerGroupsDetective : public Detective {
   Partitions set_of(const auto& topics) const {
     Partitions partitions;
     for (const auto& topic : topics)
-      for (const int32_t partition : topic.partitions)
-        partitions.insert({cluster_.topic({}, topic.topic_id), partition});
+      for (const int32_t partition : topic.partitions) partitions.insert(id_in(topic, partition));
     return partitions;
   }
   bool is_recent(const Member& member) const {
@@ -205,17 +204,9 @@ class ConsumerGroupsDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> suspect_of_consumer_groups(const RunEvents& events,
-                                                   const Failure& failure) {
-  ConsumerGroupsDetective detective(events, failure);
-  return detective.search<Heartbeat, wire::HeartbeatRequest>(detective);
-}
-
-std::optional<Decision> awaited_by_consumer_groups(const RunEvents& events,
-                                                   const Failure& failure) {
-  ConsumerGroupsDetective detective(events, failure);
-  detective.search<Heartbeat, wire::HeartbeatRequest>(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> detective_of_consumer_groups(const Case& shared) {
+  return std::make_unique<Following<ConsumerGroupsDetective, Heartbeat, wire::HeartbeatRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

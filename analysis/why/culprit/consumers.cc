@@ -2,9 +2,10 @@
 // Compares what consumers deliver, skip and commit with what brokers have returned to them.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "broker/wire/messages/offset_fetch.h"
+#include "broker/wire/messages/offset_for_leader_epoch.h"
 
 namespace faultline::why {
 namespace {
@@ -15,14 +16,28 @@ class ConsumersDetective : public Detective {
  public:
   using Detective::Detective;
 
+  void on(const ReadsCommitted&) { careful_.insert(node()); }
+  void on(const CommittedAsked&) { members_.insert(node()); }
+  void on(const ClientStarted& event) {
+    if (event.type != "consumer" && event.type != "processor") mixed_.insert(node());
+  }
+  void on_sent(const wire::FetchRequest& request) {
+    if (request.isolation_level == 0 && careful_.contains(node()) && members_.contains(node()) &&
+        is_single())
+      suspect("fetches with read_uncommitted, although it must read only committed records");
+  }
+  void on_delivered(const wire::OffsetForLeaderEpochRequest&,
+                    const wire::OffsetForLeaderEpochResponse& response) {
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.error_code == Error::kNone && (each.leader_epoch < 0 || each.end_offset < 0))
+          readings_[{node(), {topic.topic, each.partition}}].may_reset = true;
+  }
   void on_delivered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
-    if (request.replica_id >= 0 || request.replica_state.replica_id >= 0) return;
+    if (is_of_follower(request)) return;
     for (const auto& topic : response.responses)
       for (const auto& answer : topic.partitions)
-        note_records(
-            readings_[{node(),
-                       {cluster_.topic(topic.topic, topic.topic_id), answer.partition_index}}],
-            answer);
+        note_records(readings_[{node(), id_in(topic, answer.partition_index)}], answer);
   }
   void on_delivered(const wire::ListOffsetsRequest&, const wire::ListOffsetsResponse& response) {
     for (const auto& topic : response.topics)
@@ -57,6 +72,13 @@ class ConsumersDetective : public Detective {
       suspect(fmt::format(
           "takes {} for truncated and skips to offset {}, although it has only reached {}",
           name_of(event), event.offset, before));
+    if (event.reason == "auto.offset.reset" && !reading.may_reset && members_.contains(node()) &&
+        !reading.listed.empty() && is_single())
+      suspect(
+          fmt::format("resets {} to offset {}, although it was not told that its position is out "
+                      "of range or that its group has no offset",
+                      name_of(event), event.offset));
+    reading.may_reset = false;
     if (event.reason == "auto.offset.reset" && !reading.listed.empty() &&
         !reading.listed.contains(event.offset))
       suspect(fmt::format("resets {} to offset {}, although no broker has returned that",
@@ -107,18 +129,24 @@ class ConsumersDetective : public Detective {
     std::set<Offset> hidden;
     std::set<Offset> listed;     // by ListOffsets, ever
     std::set<Offset> committed;  // by OffsetFetch, ever
+    bool may_reset = false;      // since its last reset
   };
 
+  // Stream applications and other programs have several consumers.
+  bool is_single() const { return !mixed_.contains(node()); }
   Reading& reading_of(const auto& event) { return readings_[{node(), id_of(event)}]; }
 
   void note_committed(const std::string& topic, const auto& answers, Error error) {
-    for (const auto& each : answers)
-      readings_[{node(), {topic, each.partition_index}}].committed.insert(
-          error == Error::kNone && each.error_code == Error::kNone ? each.committed_offset
-                                                                   : INT64_MIN);
+    for (const auto& each : answers) {
+      Reading& reading = readings_[{node(), {topic, each.partition_index}}];
+      const bool is_valid = error == Error::kNone && each.error_code == Error::kNone;
+      reading.committed.insert(is_valid ? each.committed_offset : INT64_MIN);
+      reading.may_reset |= is_valid && each.committed_offset < 0;
+    }
   }
 
   static void note_records(Reading& reading, const wire::FetchResponse::Topic::Partition& answer) {
+    reading.may_reset |= answer.error_code == Error::kOffsetOutOfRange;
     const std::vector<wire::BatchView> batches = batches_in(answer.records);
     if (batches.empty()) return;
     reading.visible.clear();
@@ -138,16 +166,19 @@ class ConsumersDetective : public Detective {
     }
   }
 
+  std::set<int32_t> careful_;  // nodes with isolation.level=read_committed
+  std::set<int32_t> members_;  // nodes in groups
+  std::set<int32_t> mixed_;
   std::map<std::pair<int32_t, TopicPartition>, Reading> readings_;
   std::map<int32_t, std::map<TopicPartition, Offset>> uncommitted_;  // the last input, by node
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_consumers(const RunEvents& events, const Failure& failure) {
-  ConsumersDetective detective(events, failure);
-  return detective.search<wire::FetchRequest, wire::ListOffsetsRequest, wire::OffsetFetchRequest>(
-      detective);
+std::unique_ptr<Detective> detective_of_consumers(const Case& shared) {
+  return std::make_unique<
+      Following<ConsumersDetective, wire::FetchRequest, wire::ListOffsetsRequest,
+                wire::OffsetFetchRequest, wire::OffsetForLeaderEpochRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/broker_heartbeat.h"
 #include "broker/wire/messages/broker_registration.h"
 
@@ -33,10 +33,10 @@ class ControllersDetective : public Detective {
     if (event.state == BrokerDecided::kFenced && epoch == event.epoch &&
         is_in(BrokerDecided::kActive, event.broker) && broker.heard_by == node() &&
         now_ns() - broker.heard_ns < broker.interval_ns && is_calm())
-      suspect_ =
+      suspect(
           wrong_step(decision_.value_or(index_), "controllers",
                      fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
-                                 name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000));
+                                 name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000)));
     broker.is_new = epoch >= 0 && epoch != event.epoch;
     broker.is_unclean = broker.is_new && std::exchange(broker.has_crashed, false);
     for (const TopicPartition& id : partitions_) before_.emplace(id, cluster_.decided(id));
@@ -53,7 +53,9 @@ class ControllersDetective : public Detective {
   }
   void on(const NodeCrashed&) { brokers_[node()].has_crashed = true; }
   void on(const DiskDamaged&) { brokers_[node()].may_lack_disk = true; }
-  void on(const FaultInjected& event) { has_failed_disks_ |= event.what == "disk_death"; }
+  void on(const FaultInjected& event) {
+    has_failed_disks_ |= event.what == "disk_death" || event.what == "disk_replaced";
+  }
   void on(const LogDeleted& event) { partitions_.erase(id_of(event)); }
 
   void on_received(const wire::BrokerHeartbeatRequest& request) {
@@ -61,7 +63,9 @@ class ControllersDetective : public Detective {
   }
   void on_answered(const wire::BrokerHeartbeatRequest& request,
                    const wire::BrokerHeartbeatResponse& response) {
-    if (response.error_code != Error::kNone || response.is_fenced || request.want_shut_down) return;
+    if (response.error_code != Error::kNone) return;
+    suspect(wrong_answer(request, response));
+    if (response.is_fenced || request.want_shut_down) return;
     Broker& broker = brokers_[request.broker_id];
     const int64_t received_ns = events_.header(exchange().received_before).time_ns;
     if (broker.heard_by >= 0)
@@ -90,13 +94,52 @@ class ControllersDetective : public Detective {
     return cluster_.broker(broker).state == state;
   }
 
+  std::string wrong_answer(const wire::BrokerHeartbeatRequest& request,
+                           const wire::BrokerHeartbeatResponse& response) const {
+    const BrokerDecided& known = cluster_.broker(request.broker_id);
+    const Replica& log = cluster_.replica(node(), {std::string(kMetadataTopic), 0});
+    if (!response.is_fenced && request.current_metadata_offset < request.broker_epoch)
+      return fmt::format(
+          "unfences {}, although it has not read the metadata up to its registration", client());
+    if (!response.should_shut_down || known.epoch != request.broker_epoch || !log.leads ||
+        known.state == BrokerDecided::kFenced)
+      return {};
+    for (const TopicPartition& id : partitions_)
+      if (cluster_.decided(id).leader == request.broker_id)
+        return fmt::format("lets {} shut down, although it still leads {}", client(),
+                           id.to_string());
+    return {};
+  }
+
+  // Without unclean.leader.election.enable, only the last leader may lead without being eligible,
+  // and only if no other replica is (KIP-966).
+  std::string wrong_election(const PartitionDecided& before, const PartitionDecided& after) {
+    const int32_t last = before.leader >= 0 ? before.leader : last_leaders_[id_of(after)];
+    last_leaders_[id_of(after)] = after.leader >= 0 ? after.leader : last;
+    if (after.leader < 0 || after.leader == before.leader) return {};
+    const std::string elect =
+        fmt::format("elect {} to lead {}", name(after.leader), name_of(after));
+    if (!after.is_unclean || failure_.permits_unclean_elections || has_failed_disks_ ||
+        has_moves_ || after.partition_epoch != before.partition_epoch + 1)
+      return {};
+    for (const int32_t member : before.in_sync.empty() ? before.eligible : before.in_sync)
+      if (member != after.leader && !brokers_[member].is_new && !brokers_[member].may_lack_disk)
+        return fmt::format(
+            "{} uncleanly, although the settings forbid that and {} has all committed records",
+            elect, name(member));
+    if (after.leader == last || brokers_[last].may_lack_disk) return {};
+    return fmt::format("{} uncleanly, although the settings forbid that and {} led last", elect,
+                       name(last));
+  }
+
   void judge_changes() {
     if (!decision_) return;
     for (const auto& [id, before] : before_) {
-      if (!partitions_.contains(id) || suspect_) continue;
-      std::string what = wrong_with(cluster_.decided(id));
+      if (!partitions_.contains(id)) continue;
+      std::string what = wrong_election(before, cluster_.decided(id));
+      if (what.empty()) what = wrong_with(cluster_.decided(id));
       if (what.empty()) what = wrong_change(before, cluster_.decided(id));
-      if (!what.empty()) suspect_ = wrong_step(*decision_, "controllers", std::move(what));
+      if (!what.empty()) suspect(wrong_step(*decision_, "controllers", std::move(what)));
     }
     for (auto& [id, broker] : brokers_) broker.is_new = broker.is_unclean = false;
     before_.clear();
@@ -171,15 +214,16 @@ class ControllersDetective : public Detective {
   std::optional<uint64_t> decision_;  // the first event of the decision that is being read
   std::map<TopicPartition, PartitionDecided> before_;  // the partitions that it affects
   std::map<TopicPartition, int32_t> min_in_sync_;
+  std::map<TopicPartition, int32_t> last_leaders_;
   bool has_failed_disks_ = false;
   bool has_moves_ = false;
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_controllers(const RunEvents& events, const Failure& failure) {
-  ControllersDetective detective(events, failure);
-  return detective.search<wire::BrokerRegistrationRequest, wire::BrokerHeartbeatRequest>(detective);
+std::unique_ptr<Detective> detective_of_controllers(const Case& shared) {
+  return std::make_unique<Following<ControllersDetective, wire::BrokerRegistrationRequest,
+                                    wire::BrokerHeartbeatRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -13,22 +13,69 @@ namespace {
 
 using check::Rule;
 
-constexpr Search* kOfWrongSteps[] = {
-    suspect_of_votes,           suspect_of_metadata,    suspect_of_controllers,
-    suspect_of_in_sync_sets,    suspect_of_fetches,     suspect_of_writes,
-    suspect_of_producers,       suspect_of_consumers,   suspect_of_coordinators,
-    suspect_of_transactions,    suspect_of_offsets,     suspect_of_classic_groups,
-    suspect_of_consumer_groups, suspect_of_share_groups};
-// Each depends on those before it, so the first that is overdue explains the others.
-constexpr Search* kOfOverdueSteps[] = {awaited_by_controllers,     awaited_by_partitions,
-                                       awaited_by_coordinators,    awaited_by_classic_groups,
-                                       awaited_by_consumer_groups, awaited_by_clients};
+struct Search {
+  MakeDetective* make = nullptr;
+  bool is_for_waits_only = false;
+};
+// Each part depends on those before it, so the first step that is overdue explains the others.
+constexpr Search kSearches[] = {
+    {detective_of_votes},
+    {detective_of_metadata},
+    {detective_of_controllers},
+    {detective_of_logs},
+    {detective_of_in_sync_sets},
+    {detective_of_dropped_replicas},
+    {detective_of_followers},
+    {detective_of_fetches},
+    {detective_of_lookups},
+    {detective_of_writes},
+    {awaited_by_partitions, true},
+    {detective_of_coordinators},
+    {detective_of_transactions},
+    {detective_of_offsets},
+    {detective_of_share_states},
+    {awaited_by_coordinators, true},
+    {detective_of_classic_groups},
+    {detective_of_consumer_groups},
+    {detective_of_share_groups},
+    {detective_of_producers},
+    {detective_of_transactional_producers},
+    {detective_of_consumers},
+    {awaited_by_queues, true},
+    {awaited_by_clients, true},
+};
+using Detectives = std::vector<std::unique_ptr<Detective>>;
+
+// Reads the run up to the event `last`. A detective stops at its first suspect.
+void read_run(const Traffic& traffic, uint64_t last, ClusterState& cluster,
+              Detectives& detectives) {
+  auto passage = traffic.passages.begin();
+  for (uint64_t index = 0; index <= last; ++index) {
+    for (; passage != traffic.passages.end() && passage->before <= index; ++passage) {
+      DecodedExchange decoded(traffic.exchanges[passage->exchange]);
+      for (const auto& each : detectives)
+        if (!each->found()) each->follow(*passage, decoded);
+      cluster.read(*passage, decoded);
+    }
+    for (const auto& each : detectives)
+      if (!each->found()) each->follow(index);
+    cluster.read(index);
+  }
+}
+
+// A finding at the end of the run is about something that has not happened by then.
+bool is_of_wait(const RunEvents& events, const Failure& failure) {
+  const Rule::Breach breach = check::breach_of(failure.finding.rule);
+  return breach == Rule::kWait || (breach == Rule::kStep && failure.last < events.size() &&
+                                   events.as<history::RunEnded>(failure.last));
+}
 
 std::optional<Decision> step_of(const RunEvents& events, const check::Finding& finding) {
   if (finding.events.empty() || check::breach_of(finding.rule) != Rule::kStep) return std::nullopt;
   const std::optional<uint64_t> index = events.find(finding.events.back());
   if (!index) return std::nullopt;
   const EventHeader header = events.header(*index);
+  if (header.kind == history::RunEnded::kType.id) return std::nullopt;
   return Decision{.index = *index,
                   .time_ns = header.time_ns,
                   .who = events.node_name(header.node),
@@ -49,8 +96,8 @@ std::vector<check::Subject> subjects_of(const Failure& failure) {
   return subjects;
 }
 
-}  // namespace
-
+// Returns the last event that may have caused the failure. That of a wait is the one before a
+// checker lost its patience.
 uint64_t last_event_of(const RunEvents& events, const Failure& failure) {
   uint64_t last = std::min(failure.last, events.size() - 1);
   if (check::breach_of(failure.finding.rule) == Rule::kWait)
@@ -59,6 +106,8 @@ uint64_t last_event_of(const RunEvents& events, const Failure& failure) {
       ++last;
   return last;
 }
+
+}  // namespace
 
 std::optional<Decision> find_culprit(const RunEvents& events, const Failure& failure) {
   const uint64_t last = last_event_of(events, failure);
@@ -73,10 +122,19 @@ std::optional<Decision> find_culprit(const RunEvents& events, const Failure& fai
       if (decision.is_wrong()) consider(std::move(decision));
   if (failure.violations.empty()) return first;
   for (const check::Finding& violation : failure.violations) consider(step_of(events, violation));
-  for (Search* const search : kOfWrongSteps) consider(search(events, failure));
-  if (first || check::breach_of(failure.finding.rule) != Rule::kWait) return first;
-  for (Search* const search : kOfOverdueSteps)
-    if (std::optional<Decision> step = search(events, failure)) return step;
+
+  const bool is_wait = is_of_wait(events, failure);
+  ClusterState cluster(events);
+  const LogContents contents(failure.traffic);
+  Detectives detectives;
+  for (const Search& search : kSearches)
+    if (is_wait || !search.is_for_waits_only)
+      detectives.push_back(search.make({events, failure, cluster, contents}));
+  read_run(failure.traffic, last, cluster, detectives);
+  for (const auto& each : detectives) consider(each->found());
+  if (first || !is_wait) return first;
+  for (const auto& each : detectives)
+    if (std::optional<Decision> step = each->awaited()) return step;
   return std::nullopt;
 }
 

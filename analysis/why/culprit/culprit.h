@@ -20,13 +20,10 @@ struct Failure {
   std::vector<check::Finding> violations;  // all of the run
   uint64_t last = 0;                       // the event that shows the finding
   Traffic traffic{};                       // empty if it is not known
+  bool permits_unclean_elections = false;  // by the settings of the scenario
 };
 
-// Returns the last event that may have caused the failure. That of a wait is the one before a
-// checker lost its patience.
-uint64_t last_event_of(const RunEvents& events, const Failure& failure);
-
-// Returns nothing if no step up to the last event is wrong by itself, or overdue by then.
+// Returns nothing if no step up to the failure is wrong by itself, or overdue by then.
 std::optional<Decision> find_culprit(const RunEvents& events, const Failure& failure);
 
 }  // namespace faultline::why

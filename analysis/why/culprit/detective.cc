@@ -10,15 +10,6 @@ void Detective::begin(const Passage& passage) {
   now_ns_ = passage.time_ns;
 }
 
-void Detective::note_event() {
-  cluster_.read(index_);
-  if (const auto fault = events_.as<history::FaultInjected>(index_)) faults_.insert(fault->fault);
-  if (const auto fault = events_.as<history::FaultHealed>(index_)) {
-    faults_.erase(fault->fault);
-    last_healed_ = index_;
-  }
-}
-
 const Replica* Detective::steady_replica(const TopicPartition& id) const {
   const Replica& replica = cluster_.replica(exchange().server, id);
   const bool is_known = replica.led_epoch >= 0 || replica.end > 0;
@@ -44,6 +35,10 @@ void Detective::suspect(std::string what) {
   if (!suspect_ && !what.empty()) suspect_ = this_step(std::move(what));
 }
 
+void Detective::suspect(Decision step) {
+  if (!suspect_) suspect_ = std::move(step);
+}
+
 std::optional<Decision> Detective::owed(const Decision& since, std::string who, std::string what,
                                         int64_t within_ns) const {
   if (now_ns_ - since.time_ns < within_ns + kPatienceNs) return std::nullopt;
@@ -57,8 +52,8 @@ std::optional<Decision> Detective::owed(uint64_t since, std::string who, std::st
   return owed(wrong_step(since, {}, {}), std::move(who), std::move(what));
 }
 
-bool Detective::is_calm(int64_t longer_ns) const {
-  return !has_faults() && now_ns_ - events_.header(last_healed_).time_ns >= kPatienceNs + longer_ns;
+bool Detective::is_calm() const {
+  return !has_faults() && now_ns_ - events_.header(last_healed()).time_ns >= kPatienceNs;
 }
 
 }  // namespace faultline::why

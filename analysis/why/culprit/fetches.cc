@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares fetches and lookups of offsets with the logs of the replicas.
+// Compares what leaders return to followers and consumers with their logs.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
-#include "broker/wire/messages/list_offsets.h"
-#include "broker/wire/messages/offset_for_leader_epoch.h"
+#include "analysis/why/culprit/suspects.h"
 
 namespace faultline::why {
 namespace {
@@ -13,32 +11,14 @@ class FetchesDetective : public Detective {
  public:
   using Detective::Detective;
 
-  void on_sent(const wire::FetchRequest& request) {
-    if (!is_of_follower(request)) return;
-    for (const auto& topic : request.topics) {
-      for (const Asked& asked : topic.partitions) {
-        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id), asked.partition};
-        const Replica& own = cluster_.replica(node(), id);
-        if (id.topic.empty() || asked.last_fetched_epoch < 0) continue;
-        if (!own.has_ended_at(asked.fetch_offset, asked.last_fetched_epoch))
-          suspect(fmt::format(
-              "tells {} that its log of {} ends at offset {} in epoch {}, although it never did",
-              name(exchange().server), id.to_string(), asked.fetch_offset,
-              asked.last_fetched_epoch));
-      }
-    }
-  }
-
   // A request of a session names only the partitions that have changed.
   void on_received(const wire::FetchRequest& request) {
     std::map<TopicPartition, Asked>& session = sessions_[exchange().connection];
     if (request.session_epoch <= 0) session.clear();
     for (const auto& topic : request.forgotten_topics_data)
-      for (const int32_t partition : topic.partitions)
-        session.erase({cluster_.topic(topic.topic, topic.topic_id), partition});
+      for (const int32_t partition : topic.partitions) session.erase(id_in(topic, partition));
     for (const auto& topic : request.topics)
-      for (const Asked& asked : topic.partitions)
-        session[{cluster_.topic(topic.topic, topic.topic_id), asked.partition}] = asked;
+      for (const Asked& asked : topic.partitions) session[id_in(topic, asked.partition)] = asked;
   }
 
   void on_answered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
@@ -46,8 +26,7 @@ class FetchesDetective : public Detective {
     bool says_nothing = response.error_code == Error::kNone && response.throttle_time_ms == 0;
     for (const auto& topic : response.responses) {
       for (const Answer& answer : topic.partitions) {
-        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
-                                answer.partition_index};
+        const TopicPartition id = id_in(topic, answer.partition_index);
         says_nothing &= answer.error_code == Error::kNone && batches_in(answer.records).empty() &&
                         answer.diverging_epoch.end_offset < 0 && answer.preferred_read_replica < 0;
         const Replica* const log = steady_replica(id);
@@ -66,28 +45,6 @@ class FetchesDetective : public Detective {
       for (const auto& [id, asked] : session) suspect(untold(id));
   }
 
-  void on_delivered(const wire::FetchRequest& request, const wire::FetchResponse& response) {
-    for (const auto& topic : response.responses) {
-      for (const Answer& answer : topic.partitions) {
-        const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
-                                answer.partition_index};
-        if (is_of_follower(request)) diverging_[{node(), id}] = answer.diverging_epoch;
-      }
-    }
-  }
-
-  void on(const history::LogTruncated& event) {
-    const auto told = diverging_.extract({node(), id_of(event)});
-    const Replica& log = cluster_.replica(node(), id_of(event));
-    if (!told || told.mapped().end_offset < 0 || log.leads) return;
-    const std::optional<Replica::EpochEnd> own = log.end_of_epoch(told.mapped().epoch);
-    const Offset parting = own ? std::min(own->end, told.mapped().end_offset) : -1;
-    const StoredBatch* const first = log.batch_at(parting);
-    if (first != nullptr && parting > log.start && first->base_offset != event.end_offset)
-      suspect(
-          fmt::format("truncates {} at offset {}, although its log parts from the leader's at {}",
-                      name_of(event), event.end_offset, parting));
-  }
   // If such lists have been right so far, a transaction from before a recovery was lost in it.
   void on(const history::AbortedListed& event) {
     constexpr int kListsMin = 5;
@@ -100,65 +57,18 @@ class FetchesDetective : public Detective {
                               each.end_offset > event.offset &&
                               std::ranges::count(event.aborted, each.first_offset) == 0;
       if (is_missing && marker != nullptr && marker->index < log.rebuilt_at &&
-          lists_ >= kListsMin && !log.is_compacted && !suspect_)
-        suspect_ = wrong_step(log.rebuilt_at, name(),
-                              fmt::format("recovers or truncates {}, and forgets that the "
-                                          "transaction from offset {} is aborted",
-                                          name_of(event), each.first_offset));
+          lists_ >= kListsMin && !log.is_compacted)
+        suspect(wrong_step(log.rebuilt_at, name(),
+                           fmt::format("recovers or truncates {}, and forgets that the "
+                                       "transaction from offset {} is aborted",
+                                       name_of(event), each.first_offset)));
     }
     lists_ += event.aborted.empty() ? 0 : 1;
-  }
-  void on(const history::NodeStarted&) {
-    std::erase_if(diverging_, [this](const auto& each) { return each.first.first == node(); });
-  }
-
-  void on_answered(const wire::ListOffsetsRequest& request,
-                   const wire::ListOffsetsResponse& response) {
-    std::map<TopicPartition, int64_t> asked;
-    for (const auto& topic : request.topics)
-      for (const auto& each : topic.partitions)
-        asked[{topic.name, each.partition_index}] = each.timestamp;
-    for (const auto& topic : response.topics) {
-      for (const auto& answer : topic.partitions) {
-        const TopicPartition id{topic.name, answer.partition_index};
-        const Replica* const log = steady_replica(id);
-        if (log == nullptr || answer.error_code != Error::kNone || request.replica_id >= 0)
-          continue;
-        if (asked[id] == wire::kEarliestTimestamp && answer.offset != log->start)
-          suspect(
-              fmt::format("returns {} as the earliest offset of {}, although its log starts at {}",
-                          answer.offset, id.to_string(), log->start));
-        if (asked[id] == wire::kLatestTimestamp)
-          suspect(wrong_latest(id, *log, answer.offset, request.isolation_level == 1));
-      }
-    }
-  }
-
-  void on_answered(const wire::OffsetForLeaderEpochRequest& request,
-                   const wire::OffsetForLeaderEpochResponse& response) {
-    std::map<TopicPartition, LeaderEpoch> asked;
-    for (const auto& topic : request.topics)
-      for (const auto& each : topic.partitions)
-        asked[{topic.topic, each.partition}] = each.leader_epoch;
-    for (const auto& topic : response.topics) {
-      for (const auto& answer : topic.partitions) {
-        const TopicPartition id{topic.topic, answer.partition};
-        const Replica* const log = steady_replica(id);
-        if (log == nullptr || answer.error_code != Error::kNone || asked[id] >= log->led_epoch)
-          continue;
-        const std::optional<Replica::EpochEnd> real = log->end_of_epoch(asked[id]);
-        if (real && real->end != answer.end_offset)
-          suspect(
-              fmt::format("tells {} that epoch {} of {} ends at offset {}, although it ends at {}",
-                          client(), asked[id], id.to_string(), answer.end_offset, real->end));
-      }
-    }
   }
 
  private:
   using Asked = wire::FetchRequest::Topic::Partition;
   using Answer = wire::FetchResponse::Topic::Partition;
-  using Place = std::pair<int32_t, TopicPartition>;
   // The part of a fetch that concerns one partition.
   struct Fetch {
     const wire::FetchRequest& request;
@@ -167,14 +77,6 @@ class FetchesDetective : public Detective {
     const Asked& asked;
     const Answer& answer;
   };
-
-  static bool is_of_follower(const wire::FetchRequest& request) {
-    return request.replica_id >= 0 || request.replica_state.replica_id >= 0;
-  }
-  std::string client() const { return name(exchange().client); }
-  Offset watermark_at_first(const Replica& log) const {
-    return log.watermark_before(exchange().received_before);
-  }
 
   std::string wrong_with(const Fetch& fetch) const {
     const auto& [request, id, log, asked, answer] = fetch;
@@ -227,7 +129,10 @@ class FetchesDetective : public Detective {
     if (answer.log_start_offset >= 0 && answer.log_start_offset < log.start)
       return tells("log start offset", answer.log_start_offset, log.start);
     const Offset stable = cluster_.stable_offset(node(), id, answer.high_watermark);
-    if (request.isolation_level == 1 && answer.last_stable_offset != stable)
+    // Compaction may have removed all records of a transaction whose marker was lost later.
+    const bool may_lack =
+        log.is_compacted && log.rebuilt_at > 0 && answer.last_stable_offset > stable;
+    if (request.isolation_level == 1 && answer.last_stable_offset != stable && !may_lack)
       return tells("last stable offset", answer.last_stable_offset, stable);
     return {};
   }
@@ -241,6 +146,9 @@ class FetchesDetective : public Detective {
       return fmt::format("answers a fetch of {} for offset {} of {} with the batch at offset {}",
                          client(), asked.fetch_offset, id.to_string(),
                          batches.front().base_offset());
+    if (!is_of_follower(request) && batches.back().last_offset() >= log.watermark())
+      return fmt::format("returns offset {} of {} to {}, although the high watermark is {}",
+                         batches.back().last_offset(), id.to_string(), client(), log.watermark());
     if (request.isolation_level != 1) return {};
     if (batches.back().last_offset() >= answer.last_stable_offset)
       return fmt::format("returns offset {} of {} to {}, although the last stable offset is {}",
@@ -297,35 +205,15 @@ class FetchesDetective : public Detective {
         id.to_string(), client(), told->second, log->watermark());
   }
 
-  std::string wrong_latest(const TopicPartition& id, const Replica& log, Offset told,
-                           bool is_stable) const {
-    const auto latest = [&](Offset watermark) {
-      return is_stable ? cluster_.stable_offset(node(), id, watermark) : watermark;
-    };
-    const std::string returns =
-        fmt::format("returns {} as the latest offset of {}", told, id.to_string());
-    if (told < latest(watermark_at_first(log)) || told > latest(log.watermark()))
-      return fmt::format("{}, although its {} is {}", returns,
-                         is_stable ? "last stable offset" : "high watermark",
-                         latest(log.watermark()));
-    // KIP-207
-    if (log.watermark() >= log.epoch_start) return {};
-    return returns + " before it knows what its predecessor has committed";
-  }
-
   std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;      // by connection
   std::map<std::pair<uint64_t, TopicPartition>, Offset> watermarks_;  // as told on a connection
   int lists_ = 0;  // of aborted transactions that were not empty
-  std::map<Place, Answer::DivergingEpoch> diverging_;  // in the last response to a follower
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_fetches(const RunEvents& events, const Failure& failure) {
-  FetchesDetective detective(events, failure);
-  return detective
-      .search<wire::FetchRequest, wire::ListOffsetsRequest, wire::OffsetForLeaderEpochRequest>(
-          detective);
+std::unique_ptr<Detective> detective_of_fetches(const Case& shared) {
+  return std::make_unique<Following<FetchesDetective, wire::FetchRequest>>(shared);
 }
 
 }  // namespace faultline::why

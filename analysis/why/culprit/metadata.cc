@@ -5,7 +5,8 @@
 
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
+#include "broker/wire/messages/broker_heartbeat.h"
 #include "broker/wire/record_prefix.h"
 #include "broker/wire/records_metadata_brokers.h"
 #include "broker/wire/records_metadata_topics.h"
@@ -16,6 +17,8 @@ namespace {
 
 using history::BrokerDecided;
 using history::PartitionDecided;
+
+constexpr int32_t kNoElection = -2;
 
 // The part of the metadata that events report.
 struct Metadata {
@@ -42,16 +45,19 @@ struct Metadata {
         record.isr,
         record.eligible_leader_replicas.value_or(std::vector<int32_t>()),
         false};
-    leaders[{record.topic_id, record.partition_id, record.leader_epoch}] = record.leader;
+    versions[{record.topic_id, record.partition_id}][end] =
+        partitions[{topic, record.partition_id}];
   }
   void apply(const wire::PartitionChangeRecord& record) {
     PartitionDecided& partition = partitions[{topics[record.topic_id], record.partition_id}];
     partition.in_sync = record.isr.value_or(partition.in_sync);
     partition.eligible = record.eligible_leader_replicas.value_or(partition.eligible);
     ++partition.partition_epoch;
-    if (record.leader == -2) return;  // no election
-    partition.leader = record.leader;
-    leaders[{record.topic_id, record.partition_id, ++partition.epoch}] = record.leader;
+    if (record.leader != kNoElection) {
+      partition.leader = record.leader;
+      ++partition.epoch;
+    }
+    versions[{record.topic_id, record.partition_id}][end] = partition;
   }
   void apply(const wire::ClearElrRecord&) { is_exact = false; }
   void apply(const wire::RegisterBrokerRecord& record) {
@@ -77,7 +83,8 @@ struct Metadata {
 
   std::map<Uuid, std::string> topics;
   std::map<TopicPartition, PartitionDecided> partitions;
-  std::map<std::tuple<Uuid, int32_t, LeaderEpoch>, int32_t> leaders;
+  // By the end of the batch that makes each.
+  std::map<std::pair<Uuid, int32_t>, std::map<Offset, PartitionDecided>> versions;
   std::map<int32_t, Broker> brokers;
   std::set<int32_t> changed;  // brokers
   Offset end = 0;
@@ -86,13 +93,7 @@ struct Metadata {
 
 class MetadataDetective : public Detective {
  public:
-  // A single controller commits a batch before anybody fetches it, so all are collected first.
-  MetadataDetective(const RunEvents& events, const Failure& failure) : Detective(events, failure) {
-    for (const Exchange& each : failure.traffic.exchanges)
-      if (each.api == wire::ApiKey::kFetch && each.response)
-        if (const auto response = Codec<wire::FetchResponse>::decode(*each.response, each.version))
-          collect(*response);
-  }
+  using Detective::Detective;
 
   void on(const history::WatermarkMoved& event) {
     if (event.topic != kMetadataTopic) return;
@@ -126,56 +127,88 @@ class MetadataDetective : public Detective {
     differs("the partition epoch", event.partition_epoch, real.partition_epoch);
   }
 
+  void on_sent(const wire::BrokerHeartbeatRequest& request) {
+    Applied& applied = applied_[node()];
+    if (applied.end != request.current_metadata_offset + 1) applied.since = index_;
+    applied.end = request.current_metadata_offset + 1;
+    applied.told_ns = now_ns();
+  }
+  void on(const history::NodeStarted&) { applied_.erase(node()); }
+
   void on_answered(const wire::MetadataRequest&, const wire::MetadataResponse& response) {
     if (!metadata_.is_exact || cluster_.has_lost_state()) return;
-    for (const auto& topic : response.topics) {
-      for (const auto& each : topic.partitions) {
-        const auto real =
-            metadata_.leaders.find({topic.topic_id, each.partition_index, each.leader_epoch});
-        if (each.leader_id >= 0 && real != metadata_.leaders.end() &&
-            real->second != each.leader_id)
-          suspect(fmt::format(
-              "tells {} that {} leads {}-{} in epoch {}, although the controllers elected {}",
-              name(exchange().client), name(each.leader_id), topic.name.value_or(""),
-              each.partition_index, each.leader_epoch,
-              real->second < 0 ? "no leader" : name(real->second)));
-      }
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.leader_id >= 0) suspect(wrong_with(topic.topic_id, each));
+  }
+
+  std::optional<Decision> awaited() override {
+    for (const auto& [id, applied] : applied_) {
+      const Replica& log = cluster_.replica(id, {std::string(kMetadataTopic), 0});
+      const std::optional<uint64_t> healed = cluster_.healed_at({id});
+      const auto later = std::ranges::find_if(
+          log.watermarks, [&](const auto& each) { return each.second > applied.end; });
+      if (!healed || later == log.watermarks.end() || log.watermark() <= applied.end) continue;
+      const uint64_t since = std::max({later->first, applied.since, *healed});
+      if (applied.told_ns - events_.header(since).time_ns > kPatienceNs)
+        return owed(
+            since, name(id),
+            fmt::format(
+                "does not apply offset {} of the metadata log, which it knows to be committed",
+                applied.end));
     }
+    return std::nullopt;
   }
 
  private:
+  // The metadata that a broker has applied, according to its heartbeats.
+  struct Applied {
+    Offset end = 0;
+    uint64_t since = 0;
+    int64_t told_ns = 0;
+  };
   struct Commit {
     int32_t node = -1;
     uint64_t index = 0;
   };
 
-  void collect(const wire::FetchResponse& response) {
-    for (const auto& topic : response.responses)
-      for (const auto& answer : topic.partitions)
-        if (cluster_.topic(topic.topic, topic.topic_id) == kMetadataTopic)
-          for (const wire::BatchView& batch : batches_in(answer.records))
-            batches_[{batch.base_offset(), batch.crc()}] = Slice::copy_of(as_text(batch.bytes()));
+  // The answer must be a version of the partition that is not older than what the broker has
+  // applied.
+  std::string wrong_with(const Uuid& topic, const wire::MetadataResponse::Topic::Partition& told) {
+    const auto& versions = metadata_.versions[{topic, told.partition_index}];
+    const Offset applied = applied_.contains(node()) ? applied_[node()].end : 0;
+    if (versions.empty() || applied > metadata_.end) return {};
+    auto oldest = versions.upper_bound(applied);
+    if (oldest != versions.begin()) --oldest;
+    const std::string tells =
+        fmt::format("tells {} that {} leads {} in epoch {}", client(), name(told.leader_id),
+                    name_of(oldest->second), told.leader_epoch);
+    if (told.leader_epoch >= 0 && told.leader_epoch < oldest->second.epoch &&
+        oldest->first <= applied)
+      return fmt::format("{}, although the metadata that it has applied has epoch {}", tells,
+                         oldest->second.epoch);
+    for (const auto& [end, real] : versions)
+      if (real.epoch == told.leader_epoch && real.leader != told.leader_id)
+        return fmt::format("{}, although the controllers elected {}", tells,
+                           real.leader < 0 ? "no leader" : name(real.leader));
+    return {};
   }
 
   void apply_next(const Replica& log) {
     const StoredBatch* const next = log.batch_at(metadata_.end);
-    const auto bytes =
-        next == nullptr ? batches_.end() : batches_.find({next->base_offset, next->crc});
-    if (bytes == batches_.end()) {
+    const Slice* const bytes = next == nullptr ? nullptr : contents_.bytes_of(*next);
+    if (bytes == nullptr) {
       metadata_.is_exact = false;
       return;
     }
     metadata_.end = next->last_offset + 1;
-    (void)wire::fold_records(
-        bytes->second, [this](const wire::StateRecord& record) -> Result<void> {
-          TRY_ASSIGN(const auto prefix,
-                     wire::parse_metadata_prefix(record.value.value_or(Slice())));
-          metadata_.apply_one_of<wire::TopicRecord, wire::PartitionRecord,
-                                 wire::PartitionChangeRecord, wire::ClearElrRecord,
-                                 wire::RegisterBrokerRecord, wire::BrokerRegistrationChangeRecord>(
-              prefix);
-          return {};
-        });
+    (void)wire::fold_records(*bytes, [this](const wire::StateRecord& record) -> Result<void> {
+      TRY_ASSIGN(const auto prefix, wire::parse_metadata_prefix(record.value.value_or(Slice())));
+      metadata_.apply_one_of<wire::TopicRecord, wire::PartitionRecord, wire::PartitionChangeRecord,
+                             wire::ClearElrRecord, wire::RegisterBrokerRecord,
+                             wire::BrokerRegistrationChangeRecord>(prefix);
+      return {};
+    });
   }
 
   bool is_comparable() const {
@@ -187,24 +220,24 @@ class MetadataDetective : public Detective {
     if (!commit_ || !is_comparable()) return;
     for (const int32_t id : std::exchange(metadata_.changed, {})) {
       const std::string_view real = metadata_.brokers[id].state();
-      if (cluster_.broker(id).state != real && !suspect_)
-        suspect_ = wrong_step(commit_->index, name(),
-                              fmt::format("applies the metadata records of broker {} and takes it "
-                                          "for {}, although they say that it is {}",
-                                          name(id), cluster_.broker(id).state, real));
+      if (cluster_.broker(id).state != real)
+        suspect(wrong_step(commit_->index, name(),
+                           fmt::format("applies the metadata records of broker {} and takes it "
+                                       "for {}, although they say that it is {}",
+                                       name(id), cluster_.broker(id).state, real)));
     }
   }
 
-  std::map<std::pair<Offset, uint32_t>, Slice> batches_;  // by base offset and CRC
   Metadata metadata_;
-  std::optional<Commit> commit_;  // the last one that was applied
+  std::map<int32_t, Applied> applied_;  // by node
+  std::optional<Commit> commit_;        // the last one that was applied
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_metadata(const RunEvents& events, const Failure& failure) {
-  MetadataDetective detective(events, failure);
-  return detective.search<wire::MetadataRequest>(detective);
+std::unique_ptr<Detective> detective_of_metadata(const Case& shared) {
+  return std::make_unique<
+      Following<MetadataDetective, wire::MetadataRequest, wire::BrokerHeartbeatRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -2,7 +2,7 @@
 // Compares the offsets that a coordinator returns with the commits that coordinators have received.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/offset_commit.h"
 #include "broker/wire/messages/offset_fetch.h"
 #include "broker/wire/messages/txn_offset_commit.h"
@@ -47,6 +47,14 @@ class OffsetsDetective : public Detective {
     }
   }
 
+  void on(const history::CommittedAsked&) { asking_.insert(node()); }
+  void on(const history::CommitSent& event) {
+    for (const history::GroupOffset& each : event.offsets)
+      wanted_[{node(), id_of(each)}].insert(each.offset);
+  }
+  void on_sent(const wire::OffsetCommitRequest& request) { judge_request(request); }
+  void on_sent(const wire::TxnOffsetCommitRequest& request) { judge_request(request); }
+
   void on(const history::OffsetsLoaded& event) {
     loads_[{node(), event.group}] = {index_, event.offsets};
   }
@@ -89,19 +97,30 @@ class OffsetsDetective : public Detective {
     std::vector<history::GroupOffset> offsets;
   };
 
+  void judge_request(const auto& request) {
+    for (const auto& topic : request.topics) {
+      for (const auto& each : topic.partitions) {
+        const auto wanted = wanted_.find({node(), id_in(topic, each.partition_index)});
+        if (wanted != wanted_.end() && !wanted->second.contains(each.committed_offset))
+          suspect(fmt::format(
+              "sends offset {} of {} to its coordinator, although it has not decided to "
+              "commit that",
+              each.committed_offset, wanted->first.second.to_string()));
+      }
+    }
+  }
+
   void begin_commit(const auto& request, ProducerId producer) {
     for (const auto& topic : request.topics)
       for (const auto& each : topic.partitions)
-        commits_[{request.group_id,
-                  {cluster_.topic(topic.name, topic.topic_id), each.partition_index}}]
-            .push_back({&exchange(), each.committed_offset, producer,
-                        producer < 0 ? Commit::kCommitted : Commit::kOpen});
+        commits_[{request.group_id, id_in(topic, each.partition_index)}].push_back(
+            {&exchange(), each.committed_offset, producer,
+             producer < 0 ? Commit::kCommitted : Commit::kOpen});
   }
   void end_commit(const std::string& group, const auto& response) {
     for (const auto& topic : response.topics) {
       for (const auto& each : topic.partitions) {
-        std::vector<Commit>& commits =
-            commits_[{group, {cluster_.topic(topic.name, topic.topic_id), each.partition_index}}];
+        std::vector<Commit>& commits = commits_[{group, id_in(topic, each.partition_index)}];
         const auto commit = std::ranges::find(commits, &exchange(), &Commit::exchange);
         if (commit == commits.end()) continue;
         commit->is_acked = each.error_code == Error::kNone;
@@ -118,7 +137,7 @@ class OffsetsDetective : public Detective {
   void judge_all(const std::string& group, const std::string& topic, const auto& answers,
                  bool must_be_stable) {
     for (const auto& each : answers)
-      if (each.error_code == Error::kNone && !suspect_)
+      if (each.error_code == Error::kNone)
         judge({group, {topic, each.partition_index}}, each.committed_offset, must_be_stable);
   }
 
@@ -129,10 +148,16 @@ class OffsetsDetective : public Detective {
         fmt::format("{} for {}", told < 0 ? "no offset" : fmt::format("offset {}", told),
                     key.second.to_string());
     const std::string returns =
-        fmt::format("returns {} to {} of group {}", got, name(exchange().client), key.first);
+        fmt::format("returns {} to {} of group {}", got, client(), key.first);
     const Commit* certain = nullptr;  // the last one that has taken effect
     for (const Commit& each : commits) {
       if (each.answered > asked) continue;
+      if (each.outcome == Commit::kOpen && !must_be_stable && asking_.contains(exchange().client))
+        return suspect(
+            wrong_step(index_, client(),
+                       fmt::format("asks for its offset of {} without require_stable, although "
+                                   "an open transaction has offset {}",
+                                   key.second.to_string(), each.offset)));
       if (each.outcome == Commit::kOpen && must_be_stable)
         return suspect(fmt::format(
             "{} instead of UNSTABLE_OFFSET_COMMIT, although an open transaction has offset {}",
@@ -163,25 +188,25 @@ class OffsetsDetective : public Detective {
     const bool is_from_load = (loaded == load.offsets.end() ? -1 : loaded->offset) == told &&
                               load.index >= (certain == nullptr ? 1 : certain->answered);
     if (!is_from_load) return suspect(returns + ", although " + why);
-    suspect_ =
-        wrong_step(load.index, name(),
-                   fmt::format("becomes the coordinator of group {} and loads {}, although {}",
-                               key.first, got, why));
+    suspect(wrong_step(load.index, name(),
+                       fmt::format("becomes the coordinator of group {} and loads {}, although {}",
+                                   key.first, got, why)));
   }
 
   std::map<Key, std::vector<Commit>> commits_;  // in the order in which they were received
   std::map<std::pair<int32_t, std::string>, Load> loads_;  // by node and group
+  std::set<int32_t> asking_;  // nodes with members, unlike those of administrators
+  std::map<std::pair<int32_t, TopicPartition>, std::set<Offset>> wanted_;  // by node
   std::set<std::string> emptied_;  // topics that may have lost their offsets
   bool has_deletions_ = false;     // by an administrator
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_offsets(const RunEvents& events, const Failure& failure) {
-  OffsetsDetective detective(events, failure);
-  return detective
-      .search<wire::OffsetCommitRequest, wire::TxnOffsetCommitRequest, wire::OffsetFetchRequest>(
-          detective);
+std::unique_ptr<Detective> detective_of_offsets(const Case& shared) {
+  return std::make_unique<Following<OffsetsDetective, wire::OffsetCommitRequest,
+                                    wire::TxnOffsetCommitRequest, wire::OffsetFetchRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

@@ -2,7 +2,7 @@
 // Compares what producers send and report with what they were asked to send and were told.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/allocate_producer_ids.h"
 #include "broker/wire/messages/init_producer_id.h"
 #include "broker/wire/messages/produce.h"
@@ -28,7 +28,9 @@ class ProducersDetective : public Detective {
 
   void on(const history::SendInvoked& event) {
     sends_[{node(), events_.header(index_).entity, event.send_id}] = event;
-    numbers_[event.digest] = event.send_id;
+    // A stream application may write the same value to several partitions.
+    const auto [wanted, is_new] = wanted_.try_emplace({node(), event.digest}, event);
+    if (!is_new) wanted->second.topic.clear();
   }
   void on(const history::SendAcked& event) {
     const history::SendInvoked& send =
@@ -56,11 +58,13 @@ class ProducersDetective : public Detective {
         const std::vector<wire::BatchView> batches = batches_in(data.records);
         if (!data.records || batches.size() != 1) continue;
         const std::vector<uint64_t> digests = digests_in(*data.records);
-        for (const uint64_t digest : digests)
-          if (digest != 0) offsets_[digest];
+        for (const uint64_t digest : digests) {
+          if (digest == 0) continue;
+          offsets_[digest];
+          suspect(wrong_request(id_in(topic, data.index), request.acks, digest));
+        }
         if (batches.front().has_producer() && !digests.empty())
-          suspect(wrong_sequence({cluster_.topic(topic.name, topic.topic_id), data.index},
-                                 batches.front(), digests.front()));
+          suspect(wrong_sequence(id_in(topic, data.index), batches.front(), digests.front()));
       }
     }
   }
@@ -69,16 +73,14 @@ class ProducersDetective : public Detective {
     std::map<TopicPartition, Slice> sent;
     for (const auto& topic : request.topic_data)
       for (const auto& data : topic.partition_data)
-        sent[{cluster_.topic(topic.name, topic.topic_id), data.index}] =
-            data.records.value_or(Slice());
+        sent[id_in(topic, data.index)] = data.records.value_or(Slice());
     for (const auto& topic : response.responses) {
       for (const auto& answer : topic.partition_responses) {
         if (answer.error_code != Error::kNone &&
             answer.error_code != Error::kDuplicateSequenceNumber)
           continue;
         Offset offset = answer.base_offset;
-        for (const uint64_t digest :
-             digests_in(sent[{cluster_.topic(topic.name, topic.topic_id), answer.index}]))
+        for (const uint64_t digest : digests_in(sent[id_in(topic, answer.index)]))
           if (digest != 0)
             offsets_[digest].insert(offset < 0 ? -1 : offset++);
           else if (offset >= 0)
@@ -96,7 +98,7 @@ class ProducersDetective : public Detective {
         suspect(
             fmt::format("gives {} the producer ids from {} on, although the controllers have given "
                         "them out before",
-                        name(exchange().client), response.producer_id_start));
+                        client(), response.producer_id_start));
     blocks_.emplace_back(response.producer_id_start, end);
   }
 
@@ -108,8 +110,8 @@ class ProducersDetective : public Detective {
     const bool is_own =
         owner.empty() ? request.producer_id == response.producer_id : known->second == owner;
     if (!is_new && !is_own)
-      suspect(fmt::format("gives {} the producer id {}, which another producer has",
-                          name(exchange().client), response.producer_id));
+      suspect(fmt::format("gives {} the producer id {}, which another producer has", client(),
+                          response.producer_id));
   }
 
  private:
@@ -119,12 +121,25 @@ class ProducersDetective : public Detective {
     uint64_t first = 0;  // digest
   };
 
+  std::string wrong_request(const TopicPartition& id, int16_t acks, uint64_t digest) const {
+    const auto wanted = wanted_.find({node(), digest});
+    if (wanted == wanted_.end() || wanted->second.topic.empty() || id.topic.empty() ||
+        (id_of(wanted->second) == id && wanted->second.acks == acks))
+      return {};
+    return fmt::format("sends record {} to {} with acks={}, although it is for {} with acks={}",
+                       wanted->second.send_id, id.to_string(), acks, name_of(wanted->second),
+                       wanted->second.acks);
+  }
+
   std::string wrong_sequence(const TopicPartition& id, const wire::BatchView& batch,
                              uint64_t first) {
     std::map<int32_t, Sent>& sent = sequences_[{id, batch.producer_id(), batch.producer_epoch()}];
     const int32_t sequence = batch.base_sequence();
     const std::string sends = fmt::format("sends sequence {} of producer {} for {}", sequence,
                                           batch.producer_id(), id.to_string());
+    if (sequence > 0 && sent.empty())
+      return fmt::format("{} as the first of epoch {}, which must start with 0", sends,
+                         batch.producer_epoch());
     const Sent before = std::exchange(sent[sequence], {batch.crc(), batch.record_count(), first});
     const Replica& log = cluster_.replica(exchange().server, id);
     if (before.records > 0 && before.first != first)
@@ -136,16 +151,19 @@ class ProducersDetective : public Detective {
     const auto own = sent.find(sequence);
     if (own == sent.begin() || before.records > 0) return {};
     const Sent& of_previous = std::prev(own)->second;
-    const bool are_known =
-        first != 0 && numbers_.contains(first) && numbers_.contains(of_previous.first);
-    if (!are_known || numbers_[first] >= numbers_[of_previous.first]) return {};
-    return fmt::format("{} with record {}, after record {}", sends, numbers_[first],
-                       numbers_[of_previous.first]);
+    const bool are_known = first != 0 && wanted_.contains({node(), first}) &&
+                           wanted_.contains({node(), of_previous.first});
+    if (!are_known ||
+        wanted_[{node(), first}].send_id >= wanted_[{node(), of_previous.first}].send_id)
+      return {};
+    return fmt::format("{} with record {}, after record {}", sends,
+                       wanted_[{node(), first}].send_id,
+                       wanted_[{node(), of_previous.first}].send_id);
   }
 
   std::map<std::tuple<int32_t, uint64_t, int64_t>, history::SendInvoked>
-      sends_;                                     // by producer and number
-  std::map<uint64_t, int64_t> numbers_;           // of sends, by digest
+      sends_;                                                            // by producer and number
+  std::map<std::pair<int32_t, uint64_t>, history::SendInvoked> wanted_;  // by node and digest
   std::map<uint64_t, std::set<Offset>> offsets_;  // at which sent records were acked, by digest
   std::map<std::tuple<TopicPartition, ProducerId, int32_t>, std::map<int32_t, Sent>>
       sequences_;  // by epoch
@@ -155,11 +173,10 @@ class ProducersDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> suspect_of_producers(const RunEvents& events, const Failure& failure) {
-  ProducersDetective detective(events, failure);
-  return detective
-      .search<wire::ProduceRequest, wire::AllocateProducerIdsRequest, wire::InitProducerIdRequest>(
-          detective);
+std::unique_ptr<Detective> detective_of_producers(const Case& shared) {
+  return std::make_unique<Following<ProducersDetective, wire::ProduceRequest,
+                                    wire::AllocateProducerIdsRequest, wire::InitProducerIdRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

@@ -29,6 +29,7 @@ class Reader {
           requires requires(Derived& reader) { reader.on(event); }
         { derived.on(event); });
   }
+  static void on() {}  // so that the name exists in a class that reads no events
 
  protected:
   int32_t node() const { return node_; }

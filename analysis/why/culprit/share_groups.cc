@@ -3,18 +3,15 @@
 // members have acknowledged, and with what earlier leaders have stored.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/history/share_reasons.h"
 #include "broker/wire/messages/share_acknowledge.h"
 #include "broker/wire/messages/share_fetch.h"
-#include "broker/wire/messages/write_share_group_state.h"
 
 namespace faultline::why {
 namespace {
 
 using namespace history;
-
-constexpr int8_t kAcquired = 1;  // the states above it are final
 
 class ShareGroupsDetective : public Detective {
  public:
@@ -22,29 +19,6 @@ class ShareGroupsDetective : public Detective {
 
   void on_received(const wire::ShareFetchRequest& request) { note_verdicts(request); }
   void on_received(const wire::ShareAcknowledgeRequest& request) { note_verdicts(request); }
-
-  // Each write replaces the state, so it must have what this leader has confirmed before.
-  void on_sent(const wire::WriteShareGroupStateRequest& request) {
-    for (const auto& topic : request.topics) {
-      for (const auto& state : topic.partitions) {
-        const TopicPartition id{cluster_.topic({}, topic.topic_id), state.partition};
-        Queue& queue = queues_[{request.group_id, id}];
-        for (auto each = queue.confirmed.lower_bound(state.start_offset);
-             each != queue.confirmed.end(); ++each) {
-          const auto [offset, index] = *each;
-          const bool is_stored =
-              std::ranges::any_of(state.state_batches, [offset](const auto& batch) {
-                return batch.first_offset <= offset && offset <= batch.last_offset &&
-                       batch.delivery_state > kAcquired;
-              });
-          if (!is_stored && index > queue.loads[node()] && events_.header(index).node == node())
-            suspect(fmt::format(
-                "stores the state of group {} for {} without offset {}, which is finished",
-                request.group_id, id.to_string(), offset));
-        }
-      }
-    }
-  }
 
   void on(const ShareBegan& event) {
     Queue& queue = queues_[{event.group, id_of(event)}];
@@ -72,12 +46,12 @@ class ShareGroupsDetective : public Detective {
     for (Offset offset = event.start; offset < event.end; ++offset) {
       queue.unfinished.insert(offset);
       const auto confirmed = queue.confirmed.find(offset);
-      if (confirmed != queue.confirmed.end() && confirmed->second < loaded_at && !suspect_ &&
+      if (confirmed != queue.confirmed.end() && confirmed->second < loaded_at &&
           !cluster_.has_lost_state())
-        suspect_ = wrong_step(loaded_at, name(),
-                              fmt::format("loads the state of group {} for {} with offset {} "
-                                          "available, although it was stored as finished",
-                                          event.group, name_of(event), offset));
+        suspect(wrong_step(loaded_at, name(),
+                           fmt::format("loads the state of group {} for {} with offset {} "
+                                       "available, although it was stored as finished",
+                                       event.group, name_of(event), offset)));
     }
   }
 
@@ -89,8 +63,7 @@ class ShareGroupsDetective : public Detective {
     for (Offset offset = event.start; offset < event.end; ++offset) {
       if (is_finished) queue.unfinished.erase(offset);
       if (is_finished && event.reason == kShareConfirmed) queue.confirmed.emplace(offset, index_);
-      if (is_verdict && !failure_.traffic.passages.empty() &&
-          !queue.verdicts.contains({event.member, offset}))
+      if (is_verdict && has_traffic() && !queue.verdicts.contains({event.member, offset}))
         suspect(fmt::format(
             "takes offset {} of {} for {} by a member of group {}, which has not acknowledged it",
             offset, name_of(event), event.reason, event.group));
@@ -108,8 +81,7 @@ class ShareGroupsDetective : public Detective {
   void note_verdicts(const auto& request) {
     for (const auto& topic : request.topics) {
       for (const auto& each : topic.partitions) {
-        Queue& queue = queues_[{request.group_id.value_or(""),
-                                {cluster_.topic({}, topic.topic_id), each.partition_index}}];
+        Queue& queue = queues_[{request.group_id.value_or(""), id_in(topic, each.partition_index)}];
         for (const wire::AcknowledgementBatch& batch : each.acknowledgement_batches)
           for (Offset offset = batch.first_offset; offset <= batch.last_offset; ++offset)
             queue.verdicts.emplace(request.member_id.value_or(""), offset);
@@ -122,10 +94,10 @@ class ShareGroupsDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> suspect_of_share_groups(const RunEvents& events, const Failure& failure) {
-  ShareGroupsDetective detective(events, failure);
-  return detective.search<wire::WriteShareGroupStateRequest, wire::ShareFetchRequest,
-                          wire::ShareAcknowledgeRequest>(detective);
+std::unique_ptr<Detective> detective_of_share_groups(const Case& shared) {
+  return std::make_unique<
+      Following<ShareGroupsDetective, wire::ShareFetchRequest, wire::ShareAcknowledgeRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

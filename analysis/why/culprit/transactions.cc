@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares what coordinators of transactions load, decide and send with what their producers do. A
+// Compares what coordinators of transactions load, store and answer with what they have decided. A
 // wrong load is a suspect only when it has an effect: a coordinator that is replaced at once may
 // load an old log.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
+#include "broker/wire/messages/add_partitions_to_txn.h"
 #include "broker/wire/messages/end_txn.h"
 #include "broker/wire/messages/init_producer_id.h"
-#include "broker/wire/messages/produce.h"
 #include "broker/wire/messages/write_txn_markers.h"
-#include "broker/wire/record_prefix.h"
 #include "broker/wire/records_transaction.h"
-#include "broker/wire/state_log.h"
 
 namespace faultline::why {
 namespace {
@@ -35,55 +33,6 @@ class TransactionsDetective : public Detective {
     }
   }
 
-  void on(const TransactionBegun& event) {
-    open_[client()] = {.id = event.id, .commits_before = ids_[event.id].decided};
-  }
-  void on(const SendInvoked&) { ++open_[client()].unacked; }
-  void on(const SendAcked&) {
-    open_[client()].has_records = true;
-    --open_[client()].unacked;
-  }
-  void on(const TransactionEnding& event) {
-    if (event.end == TransactionEnding::kCommit) ++ids_[open_[client()].id].requested;
-  }
-  void on(const TransactionEnded& event) {
-    const Open& open = open_[client()];
-    if (event.outcome == TransactionEnded::kAborted && open.is_committed)
-      suspect(
-          fmt::format("reports its transaction as aborted, although it has requested a commit, "
-                      "which the coordinator of {} has stored",
-                      open.id));
-    if (event.outcome != TransactionEnded::kCommitted || !open.has_records) return;
-    if (ids_[open.id].decided == open.commits_before && has_coordinators_)
-      suspect(fmt::format(
-          "reports its transaction as committed, although no coordinator of {} has decided that",
-          open.id));
-  }
-
-  void on_delivered(const wire::InitProducerIdRequest&,
-                    const wire::InitProducerIdResponse& response) {
-    note_epoch(response);
-  }
-  void on_delivered(const wire::EndTxnRequest&, const wire::EndTxnResponse& response) {
-    note_epoch(response);
-  }
-  void on_sent(const wire::ProduceRequest& request) {
-    for (const auto& topic : request.topic_data)
-      for (const auto& data : topic.partition_data)
-        for (const wire::BatchView& batch : batches_in(data.records))
-          if (request.transactional_id)
-            judge_epoch("writes", batch.producer_id(), batch.producer_epoch());
-  }
-  void on_sent(const wire::EndTxnRequest& request) {
-    judge_epoch("ends its transaction", request.producer_id, request.producer_epoch);
-    if (const Open* const open = open_at(node(), request.transactional_id);
-        open != nullptr && request.committed && open->unacked > 0)
-      suspect(fmt::format("commits the transaction of {}, although {} of its records are not acked",
-                          open->id, open->unacked));
-  }
-  void on_received(const wire::EndTxnRequest& request) {
-    if (request.committed) ids_[request.transactional_id].requester = exchange().client;
-  }
   void on_answered(const wire::EndTxnRequest& request, const wire::EndTxnResponse& response) {
     const std::optional<bool> is_commit = outcomes_[request.producer_id];
     const int32_t epoch = epochs_[request.producer_id];
@@ -93,11 +42,20 @@ class TransactionsDetective : public Detective {
           fmt::format("accepts the end of a transaction of {} from epoch {}, although that is "
                       "fenced by epoch {}",
                       request.transactional_id, request.producer_epoch, epoch));
+    judge_fencing(request.transactional_id, request, response.error_code);
+    constexpr int kRaisesEpoch = 5;  // KIP-890
+    if (response.error_code == Error::kNone && exchange().version >= kRaisesEpoch &&
+        response.producer_id == request.producer_id && response.producer_epoch < epoch &&
+        response.producer_epoch <= request.producer_epoch)
+      suspect(
+          fmt::format("tells {} to go on in epoch {}, although the end of its transaction has "
+                      "raised the epoch to {}",
+                      client(), response.producer_epoch, epoch));
     if (response.error_code == Error::kNone && is_commit && *is_commit != request.committed &&
         !cluster_.has_lost_state())
       suspect(fmt::format("confirms to {} that the transaction of {} is {}, although it is {}",
-                          name(exchange().client), request.transactional_id,
-                          outcome(request.committed), outcome(*is_commit)));
+                          client(), request.transactional_id, outcome(request.committed),
+                          outcome(*is_commit)));
   }
 
   void on_answered(const wire::WriteTxnMarkersRequest&,
@@ -109,34 +67,68 @@ class TransactionsDetective : public Detective {
             suspect(missing_marker(marker.producer_id, {topic.name, each.partition_index}));
   }
 
-  // Followers get what the coordinator has written.
-  void on_answered(const wire::FetchRequest&, const wire::FetchResponse& response) {
-    for (const auto& topic : response.responses)
-      for (const auto& answer : topic.partitions)
-        if (const TopicPartition id{cluster_.topic(topic.topic, topic.topic_id),
-                                    answer.partition_index};
-            id.topic == "__transaction_state" && answer.records)
-          (void)wire::fold_records(*answer.records, [&](const wire::StateRecord& record) {
-            return judge_record(id, record);
-          });
+  void on_answered(const wire::InitProducerIdRequest& request,
+                   const wire::InitProducerIdResponse& response) {
+    if (request.transactional_id)
+      judge_fencing(*request.transactional_id, request, response.error_code);
+  }
+
+  void on_sent(const wire::WriteTxnMarkersRequest& request) {
+    for (const auto& marker : request.markers)
+      if (const auto decided = decisions_.find({node(), marker.producer_id, marker.producer_epoch});
+          decided != decisions_.end() && !decided->second.contains(marker.transaction_result))
+        suspect(
+            fmt::format("tells {} that the transaction of producer {} is {}, although it has "
+                        "decided that it is {}",
+                        name(exchange().server), marker.producer_id,
+                        outcome(marker.transaction_result), outcome(!marker.transaction_result)));
+  }
+
+  void on_received(const wire::AddPartitionsToTxnRequest& request) {
+    for (const auto& each : request.transactions)
+      if (each.producer_epoch < stored_epochs_[{node(), each.producer_id}])
+        fenced_.emplace(&exchange(), each.transactional_id);
+  }
+  void on_answered(const wire::AddPartitionsToTxnRequest&,
+                   const wire::AddPartitionsToTxnResponse& response) {
+    for (const auto& result : response.results_by_transaction)
+      for (const auto& topic : result.topic_results)
+        for (const auto& each : topic.results_by_partition)
+          if (each.partition_error_code == Error::kNone && !cluster_.has_lost_state() &&
+              fenced_.contains({&exchange(), result.transactional_id}))
+            suspect(fmt::format("lets {} write to {}-{}, although it has fenced that epoch",
+                                result.transactional_id, topic.name, each.partition_index));
+  }
+
+  void on(const LogAppended& event) {
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    if (event.topic != "__transaction_state" || !log.leads) return;
+    const Slice* const bytes = contents_.bytes_of(event.batch);
+    if (bytes == nullptr) {
+      unread_.emplace_back(id_of(event), event.batch);
+      std::erase_if(written_, [this](const auto& each) { return each.second.node == node(); });
+      return;
+    }
+    visit_records<wire::TransactionLogKey, wire::TransactionLogValue>(
+        *bytes,
+        [&](const auto&, const auto& value, const auto&) { judge_record(event, log, value); });
   }
 
   void on(const LogTransaction& event) {
-    const auto known = phases_.find(event.producer_id);
-    if (event.state != LogTransaction::kBegun || known == phases_.end() ||
-        cluster_.has_lost_state())
-      return;
-    const bool has_ended = known->second.starts_with("Complete") || known->second == "Empty";
     const Replica& log = cluster_.replica(node(), id_of(event));
-    if (has_ended && log.leads && log.led_epoch == cluster_.decided(id_of(event)).epoch)
-      suspect(
-          fmt::format("begins a transaction of producer {} at offset {} of {}, although its "
-                      "coordinator has it in state {}",
-                      event.producer_id, event.first_offset, name_of(event), known->second));
+    if (event.state != LogTransaction::kBegun || !log.leads || cluster_.has_lost_state()) return;
+    const std::string begins = fmt::format("begins a transaction of producer {} at offset {} of {}",
+                                           event.producer_id, event.first_offset, name_of(event));
+    const std::string& phase = phases_[event.producer_id];
+    if ((phase.starts_with("Complete") || phase == "Empty") &&
+        log.led_epoch == cluster_.decided(id_of(event)).epoch)
+      suspect(begins + ", although its coordinator has it in state " + phase);
+    if (!written_.empty() && !has_commit(unread_) &&
+        !has_commit(added_[{event.producer_id, event.epoch, id_of(event)}]))
+      suspect(begins + ", although its coordinator has not added that partition");
   }
 
   void on(const TransactionDecided& event) {
-    has_coordinators_ = true;
     // A replaced coordinator may report an old state.
     if (event.progress != TransactionDecided::kStored &&
         (event.phase == "Ongoing" || event.epoch >= epochs_[event.producer_id]))
@@ -144,106 +136,68 @@ class TransactionsDetective : public Detective {
     epochs_[event.producer_id] = std::max(epochs_[event.producer_id], event.epoch);
     const bool is_in_log = event.progress == TransactionDecided::kStored ||
                            event.progress == TransactionDecided::kLoaded;
-    if (is_in_log && event.phase.starts_with("Prepare"))
+    if (is_in_log) stored_epochs_[{node(), event.producer_id}] = event.epoch;
+    if (is_in_log && event.phase.starts_with("Prepare")) {
       outcomes_[event.producer_id] = event.phase == "PrepareCommit";
-    if (event.phase == "PrepareCommit") judge_commit(event);
+      decisions_[{node(), event.producer_id, event.epoch}].insert(event.phase == "PrepareCommit");
+    }
     const auto wrong = wrong_loads_.find(event.producer_id);
     if (wrong == wrong_loads_.end() || !event.phase.starts_with("Complete")) return;
     const auto is_own = [&](const auto& each) {
       return each.transaction.producer == event.producer_id;
     };
     if (std::ranges::any_of(cluster_.transactions().open_at_leaders(), is_own))
-      suspect_ = wrong->second;
+      suspect(wrong->second);
     wrong_loads_.erase(wrong);
   }
 
  private:
-  using Client = std::pair<int32_t, uint64_t>;  // node and entity
-  // The present transaction of a producer.
-  struct Open {
-    std::string id;  // transactional.id
-    int64_t commits_before = 0;
-    int64_t unacked = 0;
-    bool has_records = false;
-    bool is_committed = false;
-  };
-  // A record of __transaction_state.
+  using Batches = std::vector<std::pair<TopicPartition, Batch>>;  // of __transaction_state
+  // The last record that a coordinator has written about a producer.
   struct Written {
-    LeaderEpoch epoch = -1;
-    Offset offset = -1;
+    int32_t node = -1;
+    LeaderEpoch epoch = -1;  // of the coordinator
     bool is_ongoing = false;
     std::set<TopicPartition> partitions;
   };
   static constexpr int8_t kOngoing = 1;  // Kafka's numbers
   static constexpr int8_t kPrepareAbort = 3;
-  // The commits of a transactional.id.
-  struct Commits {
-    int64_t requested = 0;
-    int64_t decided = 0;
-    int64_t stored = 0;
-    int32_t requester = -1;  // of the last request
-    int32_t owner = -1;      // of the last decision
-  };
-
   static std::string_view outcome(bool is_commit) { return is_commit ? "committed" : "aborted"; }
-  Client client() const { return {node(), events_.header(index_).entity}; }
-  // A restarted producer has a new entity, which is not lower.
-  Open* open_at(int32_t node, const std::string& id) {
-    Open* found = nullptr;
-    for (auto& [client, open] : open_)
-      if (client.first == node && open.id == id) found = &open;
-    return found;
-  }
-
-  void note_epoch(const auto& response) {
-    if (response.error_code == Error::kNone && response.producer_id >= 0)
-      given_[{node(), response.producer_id}] = response.producer_epoch;
-  }
-  void judge_epoch(std::string_view action, ProducerId producer, int32_t epoch) {
-    const auto given = given_.find({node(), producer});
-    if (given != given_.end() && given->second != epoch)
-      suspect(fmt::format("{} in epoch {}, although its coordinator has given it epoch {}", action,
-                          epoch, given->second));
-  }
-
-  void judge_commit(const TransactionDecided& event) {
-    Commits& commits = ids_[event.id];
-    if (event.progress == TransactionDecided::kWriting) {
-      ++commits.decided;
-      commits.owner = commits.requester;
-    }
-    if (event.progress != TransactionDecided::kStored) return;
-    if (Open* const open = open_at(commits.owner, event.id))
-      open->is_committed = commits.decided > open->commits_before;
-    if (++commits.stored > commits.requested)
-      suspect(fmt::format(
-          "commits the transaction of {}, although its producer has not requested that", event.id));
+  void judge_fencing(const std::string& id, const auto& request, Error error) {
+    const bool is_fenced = error == Error::kProducerFenced || error == Error::kInvalidProducerEpoch;
+    const auto known = epochs_.find(request.producer_id);
+    if (is_fenced && known != epochs_.end() && known->second == request.producer_epoch &&
+        stored_epochs_[{node(), request.producer_id}] == known->second &&
+        !cluster_.has_lost_state())
+      suspect(fmt::format("fences the producer of {}, although {} is its present epoch", id,
+                          known->second));
   }
 
   // Until its markers are written, a transaction only gains partitions.
-  Result<void> judge_record(const TopicPartition& id, const wire::StateRecord& record) {
-    const StoredBatch* const stored = cluster_.replica(node(), id).batch_at(record.offset);
-    if (!record.value || stored == nullptr) return {};
-    TRY_ASSIGN(const auto value,
-               wire::decode_coordinator_value<wire::TransactionLogValue>(*record.value));
-    Written now{stored->epoch, record.offset, value.transaction_status == kOngoing, {}};
-    for (const auto& topic : value.transaction_partitions.value_or(
-             decltype(value.transaction_partitions)::value_type()))
-      for (const int32_t partition : topic.partition_ids)
-        now.partitions.insert({topic.topic, partition});
-    Written& before = written_[value.producer_id];
-    if (std::pair(now.epoch, now.offset) <= std::pair(before.epoch, before.offset)) return {};
-    if (before.is_ongoing && before.epoch == now.epoch &&
-        value.transaction_status <= kPrepareAbort && !suspect_)
-      for (const TopicPartition& each : before.partitions)
-        if (!now.partitions.contains(each))
-          suspect_ = wrong_step(
-              stored->index, name(),
-              fmt::format(
-                  "stores the transaction of producer {} without {}, which it had added before",
-                  value.producer_id, each.to_string()));
-    before = std::move(now);
-    return {};
+  void judge_record(const LogAppended& event, const Replica& log,
+                    const wire::TransactionLogValue& value) {
+    Written now{node(), log.led_epoch, value.transaction_status == kOngoing, {}};
+    if (value.transaction_partitions)
+      for (const auto& topic : *value.transaction_partitions)
+        for (const int32_t partition : topic.partition_ids)
+          now.partitions.insert({topic.topic, partition});
+    for (const TopicPartition& each : now.partitions)
+      added_[{value.producer_id, value.producer_epoch, each}].emplace_back(id_of(event),
+                                                                           event.batch);
+    const Written before = std::exchange(written_[value.producer_id], now);
+    if (!before.is_ongoing || before.epoch != now.epoch || value.transaction_status > kPrepareAbort)
+      return;
+    for (const TopicPartition& each : before.partitions)
+      if (!now.partitions.contains(each))
+        suspect(fmt::format(
+            "stores the transaction of producer {} without {}, which it had added before",
+            value.producer_id, each.to_string()));
+  }
+
+  bool has_commit(const Batches& batches) const {
+    return std::ranges::any_of(batches, [this](const auto& each) {
+      return cluster_.is_committed(each.first, each.second);
+    });
   }
 
   std::string missing_marker(ProducerId producer, const TopicPartition& id) const {
@@ -259,23 +213,25 @@ class TransactionsDetective : public Detective {
                        marker->last_offset, id.to_string());
   }
 
-  std::map<Client, Open> open_;
-  std::map<std::string, Commits> ids_;
-  std::map<ProducerId, std::optional<bool>> outcomes_;       // the last one; true: committed
-  std::map<std::pair<int32_t, ProducerId>, int32_t> given_;  // the last epoch, by node
+  std::map<ProducerId, std::optional<bool>> outcomes_;  // the last one; true: committed
+  std::map<std::tuple<int32_t, ProducerId, int32_t>, std::set<bool>>
+      decisions_;                                                    // by node and epoch
+  std::map<std::pair<int32_t, ProducerId>, int32_t> stored_epochs_;  // by node
+  std::set<std::pair<const Exchange*, std::string>> fenced_;  // requests of such transactional.ids
+  std::map<std::tuple<ProducerId, int32_t, TopicPartition>, Batches> added_;  // with the epoch
+  Batches unread_;  // no follower has fetched them
   std::map<ProducerId, Written> written_;
   std::map<ProducerId, std::string> phases_;
   std::map<ProducerId, int32_t> epochs_;
   std::map<ProducerId, Decision> wrong_loads_;
-  bool has_coordinators_ = false;  // those of Apache Kafka emit no events
 };
 
 }  // namespace
 
-std::optional<Decision> suspect_of_transactions(const RunEvents& events, const Failure& failure) {
-  TransactionsDetective detective(events, failure);
-  return detective.search<wire::FetchRequest, wire::ProduceRequest, wire::InitProducerIdRequest,
-                          wire::EndTxnRequest, wire::WriteTxnMarkersRequest>(detective);
+std::unique_ptr<Detective> detective_of_transactions(const Case& shared) {
+  return std::make_unique<
+      Following<TransactionsDetective, wire::AddPartitionsToTxnRequest, wire::EndTxnRequest,
+                wire::InitProducerIdRequest, wire::WriteTxnMarkersRequest>>(shared);
 }
 
 }  // namespace faultline::why

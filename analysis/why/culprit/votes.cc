@@ -3,7 +3,7 @@
 // judges those that are requested or refused, and finds out why there is no leader.
 #include <map>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/vote.h"
 
 namespace faultline::why {
@@ -24,8 +24,7 @@ class VotesDetective : public Detective {
     Controller& controller = controllers_[node()];
     controller.voted_in.insert(event.epoch);
     if (event.candidate != node() &&
-        !controller.asked_by.contains({event.epoch, event.candidate}) &&
-        !failure_.traffic.passages.empty())
+        !controller.asked_by.contains({event.epoch, event.candidate}) && has_traffic())
       suspect(fmt::format(
           "stores a vote for {} in epoch {}, although {} has not asked for it in that epoch",
           name(event.candidate), event.epoch, name(event.candidate)));
@@ -82,14 +81,24 @@ class VotesDetective : public Detective {
           fmt::format("gets the {} of a majority in epoch {}, and does not become the leader",
                       asked->pre_vote ? "pre-votes" : "votes", asked->replica_epoch));
   }
+  void on_received(const wire::FetchRequest& request) {
+    const auto* const asked = only_partition(request);
+    if (asked == nullptr || id_in(request.topics[0], 0).topic != kMetadataTopic) return;
+    const StoredBatch* const last = log_of(node()).batch_at(asked->fetch_offset - 1);
+    if (last != nullptr && last->epoch == asked->last_fetched_epoch)
+      fetched_[{node(), asked->current_leader_epoch}][exchange().client].emplace(
+          asked->fetch_offset, index_);
+  }
   void on(const history::LeaderBegan& event) {
     if (event.topic == kMetadataTopic) majority_.reset();
   }
 
-  std::optional<Decision> awaited() const {
+  std::optional<Decision> awaited() override {
+    for (const int32_t voter : voters_)
+      if (std::optional<Decision> step = uncommitted(voter)) return step;
     if (!is_calm()) return std::nullopt;
     for (const int32_t voter : voters_)
-      if (log_of(voter).leads) return uncommitted(voter);
+      if (log_of(voter).leads) return uncopied(voter);
     if (majority_) return owed(*majority_, majority_->who, majority_->what);
     for (const auto& [id, controller] : controllers_) {
       const std::optional<uint64_t> started = cluster_.up_since(id);
@@ -124,26 +133,48 @@ class VotesDetective : public Detective {
     return cluster_.replica(node, {std::string(kMetadataTopic), 0});
   }
 
-  std::optional<Decision> uncommitted(int32_t leader) const {
+  // Returns the batch that the node has to commit next, if it leads.
+  const StoredBatch* next_of(int32_t leader) const {
     const Replica& log = log_of(leader);
-    const Offset offset = std::max(log.watermark(), log.epoch_start);
-    const StoredBatch* const next = log.batch_at(offset);
+    return log.leads ? log.batch_at(std::max(log.watermark(), log.epoch_start)) : nullptr;
+  }
+
+  std::optional<Decision> uncommitted(int32_t leader) {
+    const StoredBatch* const next = next_of(leader);
+    const std::optional<uint64_t> healed = cluster_.healed_at({leader});
+    if (next == nullptr || !healed) return std::nullopt;
+    size_t holders = 1;
+    uint64_t since = *healed;
+    for (const auto& [follower, offsets] : fetched_[{leader, log_of(leader).led_epoch}]) {
+      const auto first = offsets.upper_bound(next->last_offset);
+      if (first == offsets.end() || !voters_.contains(follower)) continue;
+      since = std::max(since, first->second);
+      ++holders;
+    }
+    if (holders * 2 <= voters_.size()) return std::nullopt;
+    return owed(
+        since, name(leader),
+        fmt::format("leads the controllers and does not commit offset {}, which a majority has",
+                    next->base_offset));
+  }
+
+  std::optional<Decision> uncopied(int32_t leader) const {
+    const StoredBatch* const next = next_of(leader);
     if (next == nullptr) return std::nullopt;
-    const auto lacks = [&](int32_t voter) { return log_of(voter).end <= offset; };
     const uint64_t since = std::max(next->index, last_healed());
-    if (static_cast<size_t>(std::ranges::count_if(voters_, lacks)) * 2 < voters_.size())
-      return owed(
-          since, name(leader),
-          fmt::format("leads the controllers and does not commit offset {}, which a majority has",
-                      offset));
-    for (const int32_t voter : voters_)
-      if (lacks(voter) && cluster_.up_since(voter))
-        return owed(since, name(voter),
-                    fmt::format("does not copy offset {} of the metadata log from {}",
-                                log_of(voter).end, name(leader)));
+    for (const int32_t voter : voters_) {
+      if (voter == leader || !cluster_.up_since(voter)) continue;
+      const Offset end = log_of(voter).end;
+      return owed(since, name(voter),
+                  fmt::format("does not {} offset {} of the metadata log from {}",
+                              end > next->last_offset ? "fetch on after" : "copy",
+                              std::min(end, next->last_offset), name(leader)));
+    }
     return std::nullopt;
   }
 
+  // By leader and epoch, follower and offset: the event of the first such fetch.
+  std::map<std::pair<int32_t, LeaderEpoch>, std::map<int32_t, std::map<Offset, uint64_t>>> fetched_;
   std::map<int32_t, Controller> controllers_;
   std::set<int32_t> voters_;
   std::optional<Decision> majority_;  // since the last leader began
@@ -151,15 +182,8 @@ class VotesDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> suspect_of_votes(const RunEvents& events, const Failure& failure) {
-  VotesDetective detective(events, failure);
-  return detective.search<wire::VoteRequest>(detective);
-}
-
-std::optional<Decision> awaited_by_controllers(const RunEvents& events, const Failure& failure) {
-  VotesDetective detective(events, failure);
-  detective.search<wire::VoteRequest>(detective);
-  return detective.awaited();
+std::unique_ptr<Detective> detective_of_votes(const Case& shared) {
+  return std::make_unique<Following<VotesDetective, wire::VoteRequest, wire::FetchRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -3,7 +3,7 @@
 #include <map>
 #include <ranges>
 
-#include "analysis/why/culprit/detective.h"
+#include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/produce.h"
 
 namespace faultline::why {
@@ -36,10 +36,10 @@ class WritesDetective : public Detective {
     std::map<TopicPartition, std::vector<wire::BatchView>> sent;
     for (const auto& topic : request.topic_data)
       for (const auto& data : topic.partition_data)
-        sent[{cluster_.topic(topic.name, topic.topic_id), data.index}] = batches_in(data.records);
+        sent[id_in(topic, data.index)] = batches_in(data.records);
     for (const auto& topic : response.responses) {
       for (const auto& answer : topic.partition_responses) {
-        const TopicPartition id{cluster_.topic(topic.name, topic.topic_id), answer.index};
+        const TopicPartition id = id_in(topic, answer.index);
         const Replica& log = cluster_.replica(node(), id);
         if (sent[id].size() != 1 || log.led_epoch < 0) continue;
         const Write write{id, log, sent[id].front()};
@@ -102,16 +102,16 @@ class WritesDetective : public Detective {
   // If a duplicate is in another batch than its original, no broker could have recognized it.
   void judge_retry(const history::LogAppended& event, const Replica& log) {
     const check::Finding& finding = failure_.finding;
-    if (suspect_ || finding.rule != "record-stored-once" || finding.compared_with.empty()) return;
+    if (finding.rule != "record-stored-once" || finding.compared_with.empty()) return;
     const auto [first, second] = std::minmax(subject_.from, finding.compared_with.front());
     const StoredBatch* const original = log.batch_at(first);
     if (original == nullptr || second < event.batch.base_offset || second > event.batch.last_offset)
       return;
-    suspect_ = wrong_step(
+    suspect(wrong_step(
         index_, "the producer",
         fmt::format("sends the record at offset {} of {} again in another batch (sequence {}, "
                     "then {}), so {} cannot recognize the retry",
-                    first, name_of(event), original->sequence, event.base_sequence, name()));
+                    first, name_of(event), original->sequence, event.base_sequence, name())));
   }
 
   std::string wrong_ack(const Write& write, Offset base, int16_t acks) const {
@@ -121,8 +121,8 @@ class WritesDetective : public Detective {
                           stored->last_offset == base + batch.last_offset_delta() &&
                           stored->producer == batch.producer_id() &&
                           stored->sequence == batch.base_sequence();
-    const std::string acks_it = fmt::format("acks a batch of {} at offset {} of {}",
-                                            name(exchange().client), base, id.to_string());
+    const std::string acks_it =
+        fmt::format("acks a batch of {} at offset {} of {}", client(), base, id.to_string());
     if (!is_there && base >= log.start)
       return acks_it + ", although its log does not have the batch there";
     if (!is_there) return {};
@@ -144,8 +144,9 @@ class WritesDetective : public Detective {
     if (last.empty() || !batch.has_producer() || last.front().index >= exchange().received_before)
       return {};
     if (epoch_of(last.front().crc) != batch.producer_epoch()) return {};
-    const bool is_of_state =
-        error == Error::kOutOfOrderSequenceNumber || error == Error::kUnknownProducerId;
+    const bool is_of_state = error == Error::kOutOfOrderSequenceNumber ||
+                             error == Error::kUnknownProducerId ||
+                             (error == Error::kInvalidProducerEpoch && !batch.is_transactional());
     if (!is_of_state) return {};
     if (next_sequence(last.front()) == batch.base_sequence())
       return rejects + ", although that sequence is the next";
@@ -162,9 +163,8 @@ class WritesDetective : public Detective {
 
 }  // namespace
 
-std::optional<Decision> suspect_of_writes(const RunEvents& events, const Failure& failure) {
-  WritesDetective detective(events, failure);
-  return detective.search<wire::ProduceRequest>(detective);
+std::unique_ptr<Detective> detective_of_writes(const Case& shared) {
+  return std::make_unique<Following<WritesDetective, wire::ProduceRequest>>(shared);
 }
 
 }  // namespace faultline::why

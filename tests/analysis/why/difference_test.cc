@@ -5,6 +5,7 @@
 #include "analysis/why/difference.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
@@ -38,7 +39,7 @@ Explanation compared(const scenarios::Scenario& scenario, uint64_t runs_max,
   NearestSearch search{.until = Instant{told->finding.detected_ns},
                        .runs_max = runs_max,
                        .holds = [&](const scenarios::RunResult& result) {
-                         return result.report.verdict != check::Verdict::kViolated;
+                         return result.report.property(told->property_id)->violations == 0;
                        }};
   told->difference = find_difference(
       run, scenario, {told->finding, told->violations, run.events.end_index()}, search);
@@ -79,11 +80,15 @@ TEST(Difference, each_comparison_has_the_same_result_and_a_limit) {
   EXPECT_EQ(why_json(told), why_json(compared(scenario, 9)));
 }
 
+// CAMPAIGN_SEEDS sets the number of seeds for each scenario.
 TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
-  for (const char* file : {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json",
-                           "failover-storm.json", "swarm-everything.json", "work-queue.json"}) {
+  const char* const wanted = std::getenv("CAMPAIGN_SEEDS");
+  const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 2;
+  for (const char* file :
+       {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json", "failover-storm.json",
+        "swarm-everything.json", "work-queue.json", "queue-storm.json"}) {
     const scenarios::Scenario scenario = scenario_in(file);
-    for (uint64_t seed = 1; seed <= 2; ++seed) {
+    for (uint64_t seed = 1; seed <= seeds; ++seed) {
       const sim::RunFile run = record_run(scenario, {.seed = seed});
       const RunEvents events(run);
       for (const Decision& decision : decisions_of(events, {}, events.size()))

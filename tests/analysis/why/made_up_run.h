@@ -36,15 +36,28 @@ class MadeUpRun {
   void ask(int32_t client, int32_t server, const Request& request,
            const typename Request::Response& response,
            int version = wire::api_of<Request>.max_stable) {
-    const uint64_t before = recorder_.event_count();
-    for (const Passage::Stage stage :
-         {Passage::kSent, Passage::kReceived, Passage::kAnswered, Passage::kDelivered})
-      traffic_.passages.push_back({stage, traffic_.exchanges.size(), before, time_ns_});
+    ask_around(client, server, request, response, version, [] {});
+  }
+  // The server takes the steps of `handle` before it answers.
+  template <class Request>
+  void ask_around(int32_t client, int32_t server, const Request& request,
+                  const typename Request::Response& response, int version, const auto& handle) {
+    const size_t exchange = traffic_.exchanges.size();
+    const auto pass = [&](Passage::Stage stage) {
+      traffic_.passages.push_back({stage, exchange, recorder_.event_count(), time_ns_});
+    };
     traffic_.exchanges.push_back({static_cast<uint64_t>(client * 10 + server), client, server,
                                   Request::kKey, version, Codec<Request>::encode(request, version),
                                   Codec<typename Request::Response>::encode(response, version),
-                                  before});
+                                  recorder_.event_count()});
+    pass(Passage::kSent);
+    pass(Passage::kReceived);
+    handle();
+    pass(Passage::kAnswered);
+    pass(Passage::kDelivered);
   }
+  // The last event shows the finding, instead of the end of the run.
+  void shows_here() { shown_ = recorder_.event_count() - 1; }
   void wait(int seconds) {
     for (int i = 0; i < seconds; ++i) add(kClient, history::ClientStarted{});
   }
@@ -78,8 +91,9 @@ class MadeUpRun {
     const RunEvents events(run);
     finding.subject.partition = {"orders", 0};
     others.push_back(finding);
-    const std::optional<Decision> found =
-        find_culprit(events, {finding, std::move(others), events.size() - 1, std::move(traffic_)});
+    const std::optional<Decision> found = find_culprit(
+        events,
+        {finding, std::move(others), shown_.value_or(events.size() - 1), std::move(traffic_)});
     return found ? found->who + " " + found->what : "nobody";
   }
   std::string culprit(const char* rule) { return culprit({.rule = rule}); }
@@ -90,6 +104,7 @@ class MadeUpRun {
   int64_t time_ns_ = 0;
   sim::Recorder recorder_{{}};
   Traffic traffic_;
+  std::optional<uint64_t> shown_;
 };
 
 #define EXPECT_BEGINS(text, beginning) \

@@ -3,7 +3,6 @@
 // not. Method: made-up runs, each with the right message and with a wrong one.
 #include <gtest/gtest.h>
 
-#include "broker/wire/batch_builder.h"
 #include "broker/wire/messages/allocate_producer_ids.h"
 #include "broker/wire/messages/alter_partition.h"
 #include "broker/wire/messages/broker_heartbeat.h"
@@ -17,53 +16,15 @@
 #include "broker/wire/messages/share_acknowledge.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/vote.h"
-#include "broker/wire/messages/write_share_group_state.h"
 #include "broker/wire/record_prefix.h"
 #include "broker/wire/records_metadata_topics.h"
-#include "broker/wire/records_transaction.h"
-#include "tests/analysis/why/made_up_run.h"
+#include "tests/analysis/why/right_and_wrong.h"
 
 namespace faultline::why {
 namespace {
 
 using namespace history;
 using wire::KafkaError;
-
-constexpr const char* kDamage = "acked-record-kept";
-
-// `play` adds the wrong steps to a run if its argument is true, and otherwise the right ones.
-void expect_culprit(const std::function<void(MadeUpRun&, bool)>& play, const std::string& beginning,
-                    const check::Finding& finding = {.rule = kDamage}) {
-  for (const bool is_wrong : {false, true}) {
-    MadeUpRun run;
-    run.pause_ns = 0;
-    run.name_orders();
-    run.lead({1, 2, 3});
-    play(run, is_wrong);
-    EXPECT_BEGINS(run.culprit(finding), is_wrong ? beginning : "nobody");
-  }
-}
-
-void fetch(MadeUpRun& run, int32_t client, const wire::FetchRequest::Topic::Partition& asked,
-           const wire::FetchResponse::Topic::Partition& answer) {
-  wire::FetchRequest request{.topics = {{.topic_id = kOrders, .partitions = {asked}}}};
-  if (client < kClient) request.replica_state.replica_id = client;
-  request.isolation_level = client < kClient ? 0 : 1;
-  run.ask(client, 1, request, {.responses = {{.topic_id = kOrders, .partitions = {answer}}}});
-}
-
-// Both followers report offset 0, and the leader commits it.
-void commit_first(MadeUpRun& run) {
-  for (const int32_t follower : {2, 3})
-    fetch(run, follower, {.current_leader_epoch = 0, .fetch_offset = 1}, {});
-  run.add(1, WatermarkMoved{"orders", 0, 0, 1, {1, 2, 3}, 2});
-}
-
-Slice batch_of(std::vector<Slice> values, wire::BatchOptions options = {}) {
-  wire::BatchBuilder builder(options);
-  for (const Slice& value : values) builder.append({.value = value.view()});
-  return *std::move(builder).build();
-}
 
 TEST(CulpritInRequests, is_a_leader_that_hides_a_divergence) {
   expect_culprit(
@@ -208,25 +169,6 @@ TEST(CulpritInRequests, is_a_leader_that_begins_a_transaction_after_its_end) {
       "b1 begins a transaction of producer 7 at offset 0");
 }
 
-TEST(CulpritInRequests, is_a_coordinator_that_stores_a_transaction_without_a_partition) {
-  expect_culprit(
-      [](MadeUpRun& run, bool is_wrong) {
-        for (const Offset offset : {0, 1}) {
-          wire::TransactionLogValue value{.producer_id = 7, .transaction_status = 1};
-          value.transaction_partitions.emplace().push_back(
-              {"orders", offset == 1 && is_wrong ? std::vector{1} : std::vector{0, 1}});
-          const Slice batch =
-              batch_of({wire::encode_coordinator_value(value, 0)}, {.base_offset = offset});
-          run.add(2, LogAppended{"__transaction_state", 0, {offset, offset, 1}});
-          run.ask(
-              3, 2, wire::FetchRequest{},
-              {.responses = {{.topic = "__transaction_state", .partitions = {{.records = batch}}}}},
-              12);
-        }
-      },
-      "b2 stores the transaction of producer 7 without orders-0");
-}
-
 TEST(CulpritInRequests, are_controllers_that_forget_an_eligible_leader) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
@@ -248,19 +190,6 @@ TEST(CulpritInRequests, is_a_consumer_that_skips_ahead_after_an_election) {
         run.add(kClient, PositionReset{"orders", 0, is_wrong ? 9 : 3, "log truncation"});
       },
       "shop takes orders-0 for truncated and skips to offset 9");
-}
-
-TEST(CulpritInRequests, is_a_leader_that_stores_a_queue_without_a_finished_record) {
-  expect_culprit(
-      [](MadeUpRun& run, bool is_wrong) {
-        run.add(1, ShareEnded{"cooks", "orders", 0, 3, 4, "m", "acknowledged", "confirmed"});
-        const wire::ShareStateBatch finished{3, 3, static_cast<int8_t>(is_wrong ? 0 : 2), 1};
-        run.ask(1, 2,
-                wire::WriteShareGroupStateRequest{"cooks",
-                                                  {{kOrders, {{.state_batches = {finished}}}}}},
-                {});
-      },
-      "b1 stores the state of group cooks for orders-0 without offset 3");
 }
 
 TEST(CulpritInRequests, is_a_consumer_that_skips_a_record) {

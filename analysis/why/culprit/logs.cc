@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds a log that loses records or fails, although its machine has given it no reason.
+#include "analysis/why/culprit/suspects.h"
+#include "broker/server/server_events.h"
+
+namespace faultline::why {
+namespace {
+
+class LogsDetective : public Detective {
+ public:
+  using Detective::Detective;
+
+  // Checkers know the keys, and notice the loss only when a reader misses the record.
+  void on(const history::LogCompacted& event) {
+    const bool is_of_compaction = failure_.finding.rule == "newest-record-kept" ||
+                                  failure_.finding.rule == "deletion-seen-in-time";
+    const Offset offset = subject_.from;
+    if (!is_of_compaction || id_of(event) != subject_.partition || offset < event.start_offset ||
+        offset >= event.end_offset)
+      return;
+    const auto holds_it = [offset](const history::Batch& each) {
+      return each.base_offset <= offset && offset <= each.last_offset;
+    };
+    if (std::ranges::none_of(event.left, holds_it))
+      suspect(fmt::format("compacts {} and removes offset {}, the newest record of its key",
+                          name_of(event), offset));
+  }
+
+  void on(const history::NodeCrashed& event) {
+    if (event.how != "kill") unplugged_.insert(node());
+  }
+  void on(const history::LogRecovered& event) {
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    if (event.end_offset < std::min(log.watermark(), log.end) && !unplugged_.contains(node()) &&
+        !cluster_.has_bad_disk(node()))
+      suspect(
+          fmt::format("recovers {} only up to offset {}, although it had committed everything "
+                      "below {} and its machine has "
+                      "lost nothing",
+                      name_of(event), event.end_offset, log.watermark()));
+  }
+
+  void on_event() {
+    const auto stopped = events_.as<server::BrokerStopped>(index_);
+    if (stopped && !stopped->is_clean && is_calm() && !cluster_.has_bad_disk(node()) &&
+        failure_.finding.rule == "brokers-stay-up")
+      suspect("exits by itself: " + stopped->reason);
+    const auto failed = events_.as<server::LogDirFailed>(index_);
+    if (failed && !cluster_.has_bad_disk(node()) && !cluster_.has_lost_state())
+      suspect("gives up its log directory, although its disk has had no error: " + failed->reason);
+  }
+
+ private:
+  std::set<int32_t> unplugged_;  // nodes that have lost power
+};
+
+}  // namespace
+
+std::unique_ptr<Detective> detective_of_logs(const Case& shared) {
+  return std::make_unique<Following<LogsDetective>>(shared);
+}
+
+}  // namespace faultline::why

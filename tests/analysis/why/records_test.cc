@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Goal: a coordinator whose log contradicts its requests or responses is the culprit. Method:
+// made-up runs in which b2 leads partition 0 of an internal topic, and b3 fetches each record.
+#include <gtest/gtest.h>
+
+#include "broker/wire/messages/read_share_group_state.h"
+#include "broker/wire/messages/sync_group.h"
+#include "broker/wire/messages/txn_offset_commit.h"
+#include "broker/wire/messages/write_share_group_state.h"
+#include "broker/wire/messages/write_txn_markers.h"
+#include "broker/wire/record_prefix.h"
+#include "broker/wire/records_group.h"
+#include "broker/wire/records_share_state.h"
+#include "broker/wire/records_transaction.h"
+#include "tests/analysis/why/right_and_wrong.h"
+
+namespace faultline::why {
+namespace {
+
+using namespace history;
+using wire::KafkaError;
+
+// Appends a record, and commits it unless `is_committed` is false.
+template <class Key, class Value>
+void store(MadeUpRun& run, const char* topic, const Key& key, const Value& value,
+           wire::BatchOptions options = {}, bool is_committed = true) {
+  const Offset offset = options.base_offset;
+  if (offset == 0) run.add(2, LeaderBegan{topic, 0, 0, 0});
+  const Slice key_bytes = wire::encode_coordinator_key(key);
+  const Slice value_bytes = wire::encode_coordinator_value(value, 0);
+  wire::BatchBuilder builder(options);
+  builder.append({.key = key_bytes.view(), .value = value_bytes.view()});
+  const Slice batch = *std::move(builder).build();
+  run.add(2, LogAppended{topic, 0, {offset, offset, wire::BatchView(batch.view()).crc()}});
+  run.ask(3, 2, wire::FetchRequest{},
+          {.responses = {{.topic = topic, .partitions = {{.records = batch}}}}}, 12);
+  if (is_committed) run.add(2, WatermarkMoved{topic, 0, 0, offset + 1});
+}
+
+void store_transaction(MadeUpRun& run, Offset offset, std::vector<int32_t> partitions) {
+  wire::TransactionLogValue value{.producer_id = 7, .transaction_status = 1};
+  value.transaction_partitions.emplace().push_back({"orders", std::move(partitions)});
+  store(run, "__transaction_state", wire::TransactionLogKey{"till"}, value,
+        {.base_offset = offset});
+}
+
+void store_queue(MadeUpRun& run, Offset offset, Offset start, bool is_committed = true) {
+  store(run, "__share_group_state", wire::ShareSnapshotKey{"cooks", kOrders, 0},
+        wire::ShareSnapshotValue{.start_offset = start}, {.base_offset = offset}, is_committed);
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_stores_a_transaction_without_a_partition) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        store_transaction(run, 0, {0, 1});
+        store_transaction(run, 1, is_wrong ? std::vector{1} : std::vector{0, 1});
+      },
+      "b2 stores the transaction of producer 7 without orders-0");
+}
+
+TEST(CulpritInRecords, is_a_leader_that_begins_a_transaction_in_a_partition_that_was_not_added) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        store_transaction(run, 0, {is_wrong ? 1 : 0});
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
+      },
+      "b1 begins a transaction of producer 7 at offset 0 of orders-0, although its coordinator has "
+      "not added");
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_sends_the_other_marker) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, TransactionDecided{"till", 7, 3, "PrepareAbort", 1000, "loaded"});
+        run.ask(2, 1,
+                wire::WriteTxnMarkersRequest{
+                    {{.producer_id = 7, .producer_epoch = 3, .transaction_result = is_wrong}}},
+                {});
+      },
+      "b2 tells b1 that the transaction of producer 7 is committed");
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_writes_the_offset_of_a_transaction_outside_of_it) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const wire::TxnOffsetCommitRequest request{
+            .group_id = "vans",
+            .producer_id = 7,
+            .topics = {{.name = "orders", .partitions = {{.committed_offset = 5}}}}};
+        run.ask_around(
+            kClient, 2, request, {.topics = {{.name = "orders", .partitions = {{}}}}}, 5, [&] {
+              store(run, "__consumer_offsets", wire::OffsetCommitKey{"vans", "orders", 0},
+                    wire::OffsetCommitValue{.offset = 5},
+                    {.producer_id = 7,
+                     .producer_epoch = 0,
+                     .base_sequence = 0,
+                     .transactional = !is_wrong});
+            });
+      },
+      "b2 writes offset 5 of orders-0 for group vans outside of a transaction");
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_stores_another_assignment) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice share = Slice::copy_of("share");
+        store(run, "__consumer_offsets", wire::GroupMetadataKey{"vans"},
+              wire::GroupMetadataValue{
+                  .generation = 3,
+                  .members = {{.member_id = "m", .assignment = is_wrong ? Slice() : share}}});
+        run.ask(kClient, 2,
+                wire::SyncGroupRequest{.group_id = "vans",
+                                       .generation_id = 3,
+                                       .member_id = "m",
+                                       .assignments = {{"m", share}}},
+                {.assignment = share});
+      },
+      "b2 gives shop its partitions in generation 3 of group vans, although __consumer_offsets has "
+      "other");
+}
+
+TEST(CulpritInRecords, is_a_share_coordinator_that_goes_back) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        store_queue(run, 0, 5);
+        store_queue(run, 1, is_wrong ? 2 : 6);
+      },
+      "b2 writes to its log a state of group cooks for orders-0 without offset 4");
+}
+
+TEST(CulpritInRecords, is_a_share_coordinator_that_returns_another_state_than_it_stores) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask_around(1, 2, wire::ReadShareGroupStateRequest{"cooks", {{kOrders, {{0, 1}}}}},
+                       {{{kOrders, {{.start_offset = is_wrong ? -1 : 5}}}}}, 0,
+                       [&] { store_queue(run, 0, 5); });
+      },
+      "b2 returns to b1 a state of group cooks for orders-0 that starts at offset -1");
+}
+
+TEST(CulpritInRecords, is_a_leader_that_confirms_a_verdict_before_it_is_stored) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        store_queue(run, 0, 4, !is_wrong);
+        run.add(1, ShareEnded{"cooks", "orders", 0, 3, 4, "m", "acknowledged", "confirmed"});
+      },
+      "b1 confirms to group cooks that offset 3 of orders-0 is finished");
+}
+
+TEST(CulpritInRecords, is_a_leader_that_stores_a_queue_without_a_finished_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        store_queue(run, 0, 4);
+        run.add(1, ShareEnded{"cooks", "orders", 0, 3, 4, "m", "acknowledged", "confirmed"});
+        const wire::ShareStateBatch finished{3, 3, static_cast<int8_t>(is_wrong ? 0 : 2), 1};
+        run.ask(1, 2,
+                wire::WriteShareGroupStateRequest{"cooks",
+                                                  {{kOrders, {{.state_batches = {finished}}}}}},
+                {});
+      },
+      "b1 stores the state of group cooks for orders-0 without offset 3");
+}
+
+}  // namespace
+}  // namespace faultline::why

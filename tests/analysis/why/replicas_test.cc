@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Goal: a follower, leader, log or controller whose step contradicts the replicas is the culprit.
+// Method: made-up runs, each with the right step and with a wrong one.
+#include <gtest/gtest.h>
+
+#include "broker/server/server_events.h"
+#include "broker/wire/messages/alter_partition.h"
+#include "broker/wire/messages/broker_heartbeat.h"
+#include "tests/analysis/why/right_and_wrong.h"
+
+namespace faultline::why {
+namespace {
+
+using namespace history;
+using wire::KafkaError;
+
+TEST(CulpritInReplicas, is_a_follower_that_ignores_a_divergence) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, LeaderBegan{"orders", 0, 1, 1});
+        run.append(2, 1, 1);
+        for (int i = 0; i < (is_wrong ? 3 : 1); ++i) {
+          fetch(run, 2, {.current_leader_epoch = 1, .fetch_offset = 2, .last_fetched_epoch = 0},
+                {.diverging_epoch = {0, 1}});
+          run.wait(1);
+        }
+      },
+      "b2 hears from b1 that their logs of orders-0 diverge at offset 1, and does not truncate");
+}
+
+TEST(CulpritInReplicas, is_a_follower_that_commits_more_than_its_leader_has_told_it) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.append(2, 1, 1);
+        fetch(run, 2, {.current_leader_epoch = 0, .fetch_offset = 1}, {.high_watermark = 1});
+        run.add(2, WatermarkMoved{"orders", 0, 0, is_wrong ? 2 : 1});
+      },
+      "b2 moves its high watermark of orders-0 to 2");
+}
+
+TEST(CulpritInReplicas, is_a_former_leader_that_has_forgotten_its_epoch) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, LeaderEnded{"orders", 0, 1});
+        run.ask(1, 2,
+                wire::FetchRequest{
+                    .replica_state = {1, 10},
+                    .topics = {{.topic_id = kOrders,
+                                .partitions = {{.fetch_offset = 1,
+                                                .last_fetched_epoch = is_wrong ? -1 : 0}}}}},
+                {});
+      },
+      "b1 tells b2 that its log of orders-0 ends at offset 1 and has no leader epoch");
+}
+
+TEST(CulpritInReplicas, is_a_leader_that_lowers_min_insync_replicas) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        for (const int32_t node : {1, 2, 3}) run.append(node, 1, 1);
+        for (const int32_t follower : {2, 3})
+          fetch(run, follower, {.current_leader_epoch = 0, .fetch_offset = 2},
+                {.high_watermark = 1});
+        run.add(1, WatermarkMoved{"orders", 0, 0, 2, {1, 2, 3}, is_wrong ? 1 : 2});
+      },
+      "b1 commits up to offset 1 of orders-0 as if min.insync.replicas were 1");
+}
+
+TEST(CulpritInReplicas, is_a_log_that_loses_a_record_without_a_power_loss) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, NodeCrashed{"b1", is_wrong ? "kill" : "power_loss"});
+        run.add(1, LogRecovered{"orders", 0, 0, 0});
+      },
+      "b1 recovers orders-0 only up to offset 0");
+}
+
+TEST(CulpritInReplicas, is_a_log_that_compacts_the_newest_record_away) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, LogCompacted{"orders", 0, 0, 1,
+                                is_wrong ? std::vector<Batch>() : std::vector<Batch>{{0, 0, 100}}});
+      },
+      "b2 compacts orders-0 and removes offset 0",
+      {.subject = {.from = 0}, .rule = "newest-record-kept"});
+}
+
+TEST(CulpritInReplicas, is_a_broker_that_gives_up_a_sound_disk) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        if (!is_wrong) run.add(2, FaultInjected{1, "write_error", ""});
+        run.add(2, server::LogDirFailed{"kafka-logs", "corrupt"});
+      },
+      "b2 gives up its log directory");
+}
+
+TEST(CulpritInReplicas, are_controllers_that_pass_over_an_eligible_replica) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, PartitionDecided{"orders", 0, 3, 1, 1, {3}, {}, is_wrong});
+      },
+      "controllers elect b3 to lead orders-0 uncleanly");
+}
+
+TEST(CulpritInReplicas, is_a_controller_that_unfences_a_broker_that_has_not_caught_up) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(2, 1, wire::BrokerHeartbeatRequest{2, 10, is_wrong ? 9 : 10}, {.is_fenced = false});
+      },
+      "b1 unfences b2");
+}
+
+TEST(CulpritInReplicas, of_a_dropped_replica_is_the_silent_broker_or_the_controllers) {
+  for (const bool is_silent : {false, true}) {
+    MadeUpRun run;
+    run.lead({1, 2, 3});
+    run.ask(3, 1, wire::BrokerHeartbeatRequest{3, 10, 10}, {});
+    run.wait(is_silent ? 5 : 0);
+    run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1, 2}, {}, false});
+    run.shows_here();
+    EXPECT_BEGINS(
+        run.culprit("healthy-replica-stays-in-sync"),
+        is_silent ? "b3 sends no heartbeats" : "controllers remove b3 from the in-sync set");
+  }
+}
+
+}  // namespace
+}  // namespace faultline::why
