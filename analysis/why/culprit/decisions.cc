@@ -25,6 +25,7 @@ struct Known {
   check::ReplicaHistory copies;
   std::map<int32_t, Offset> flushed;                    // by node
   std::map<std::pair<int32_t, Offset>, Batch> batches;  // by node and base offset
+  std::set<int32_t> leading;                            // as far as these nodes know
   bool is_compacted = false;  // each replica compacts by itself, so their batches may differ
 };
 
@@ -47,7 +48,8 @@ class DecisionReader : public Reader {
     copies.append(node(), event.batch);
     known->batches[{node(), event.batch.base_offset}] = event.batch;
     // The new batch is the leader's, but it follows another one.
-    if (known->is_compacted || parted >= event.batch.base_offset) return;
+    if (known->is_compacted || known->leading.contains(node()) || parted >= event.batch.base_offset)
+      return;
     // A former leader may have appended the same batch at the same offset.
     for (const auto& [epoch, other] : copies.leaders)
       if (other != leader && other != node() &&
@@ -124,6 +126,7 @@ class DecisionReader : public Reader {
     Known* const known = find(event);
     if (known == nullptr) return;
     check::ReplicaHistory& copies = known->copies;
+    if (!event.topic.starts_with("__cluster")) known->leading.insert(node());
     const auto [leader, is_new] = copies.leaders.emplace(event.epoch, node());
     std::string what = fmt::format("begins to lead {} in epoch {}", name_of(event), event.epoch);
     if (!is_new && leader->second != node())
@@ -139,6 +142,10 @@ class DecisionReader : public Reader {
          .what = std::move(what),
          .kind = lacks ? "leads without committed records" : name() + " leads"});
     copies.trust(node());
+  }
+
+  void on(const LeaderEnded& event) {
+    if (Known* const known = find(event)) known->leading.erase(node());
   }
 
   void on(const PartitionDecided& event) {
@@ -195,6 +202,7 @@ class DecisionReader : public Reader {
   void on(const LogRecovered& event) {
     Known* const known = find(event);
     if (known == nullptr) return;
+    known->leading.erase(node());
     const Offset before = known->copies.end_of(node());
     const Offset flushed = std::exchange(known->flushed[node()], event.end_offset);
     known->copies.cut(node(), event.end_offset);

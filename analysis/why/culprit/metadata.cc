@@ -103,7 +103,8 @@ class MetadataDetective : public Detective {
       judge_brokers();
     if (event.offset <= metadata_.end) return;
     metadata_.changed.clear();
-    commit_ = {node(), index_};
+    // A controller reports nothing about the first commit of its epoch.
+    commit_ = {log.watermark() > log.epoch_start ? node() : -1, index_};
     while (metadata_.is_exact && metadata_.end < event.offset) apply_next(log);
   }
 

@@ -23,7 +23,8 @@ class TransactionsDetective : public Detective {
   void on(const TransactionLoaded& event) {
     wrong_loads_.erase(event.producer_id);
     for (const auto& [id, open] : cluster_.transactions().open_at_leaders()) {
-      if (open.producer != event.producer_id) continue;
+      // An earlier transaction is open again if its partition has lost the marker.
+      if (open.producer != event.producer_id || open.epoch < loaded_epoch_) continue;
       if (std::ranges::count(event.partitions, GroupPartition{id.topic, id.partition}) > 0)
         continue;
       wrong_loads_[event.producer_id] =
@@ -136,6 +137,8 @@ class TransactionsDetective : public Detective {
     epochs_[event.producer_id] = std::max(epochs_[event.producer_id], event.epoch);
     const bool is_in_log = event.progress == TransactionDecided::kStored ||
                            event.progress == TransactionDecided::kLoaded;
+    if (event.progress == TransactionDecided::kLoaded)
+      loaded_epoch_ = event.epoch - (event.phase.starts_with("Prepare") ? 1 : 0);
     if (is_in_log) stored_epochs_[{node(), event.producer_id}] = event.epoch;
     if (is_in_log && event.phase.starts_with("Prepare")) {
       outcomes_[event.producer_id] = event.phase == "PrepareCommit";
@@ -182,8 +185,9 @@ class TransactionsDetective : public Detective {
         for (const int32_t partition : topic.partition_ids)
           now.partitions.insert({topic.topic, partition});
     for (const TopicPartition& each : now.partitions)
-      added_[{value.producer_id, value.producer_epoch, each}].emplace_back(id_of(event),
-                                                                           event.batch);
+      if (now.is_ongoing)
+        added_[{value.producer_id, value.producer_epoch, each}].emplace_back(id_of(event),
+                                                                             event.batch);
     const Written before = std::exchange(written_[value.producer_id], now);
     if (!before.is_ongoing || before.epoch != now.epoch || value.transaction_status > kPrepareAbort)
       return;
@@ -224,6 +228,7 @@ class TransactionsDetective : public Detective {
   std::map<ProducerId, std::string> phases_;
   std::map<ProducerId, int32_t> epochs_;
   std::map<ProducerId, Decision> wrong_loads_;
+  int32_t loaded_epoch_ = -1;  // of the records of the transaction that is being loaded
 };
 
 }  // namespace

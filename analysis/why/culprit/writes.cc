@@ -46,6 +46,8 @@ class WritesDetective : public Detective {
         const bool is_cut = log.rebuilt_at >= exchange().received_before;
         if (answer.error_code == Error::kNone && (request.acks == -1 || !is_cut))
           suspect(wrong_ack(write, answer.base_offset, request.acks));
+        if (answer.error_code == Error::kInvalidProducerEpoch)
+          fenced_at_[{node(), id, write.batch.producer_id()}] = index_;
         if (answer.error_code != Error::kNone && steady_replica(id) != nullptr)
           suspect(wrong_rejection(write, answer.error_code));
       }
@@ -135,7 +137,7 @@ class WritesDetective : public Detective {
                        log.watermark());
   }
 
-  std::string wrong_rejection(const Write& write, Error error) const {
+  std::string wrong_rejection(const Write& write, Error error) {
     const auto& [id, log, batch] = write;
     const std::string rejects =
         fmt::format("rejects sequence {} of producer {} for {} with {}", batch.base_sequence(),
@@ -144,6 +146,10 @@ class WritesDetective : public Detective {
     if (last.empty() || !batch.has_producer() || last.front().index >= exchange().received_before)
       return {};
     if (epoch_of(last.front().crc) != batch.producer_epoch()) return {};
+    // KIP-890: while a fenced producer's lower sequence waits for its verification, as in Kafka.
+    if (batch.is_transactional() &&
+        fenced_at_[{node(), id, batch.producer_id()}] > last.front().index)
+      return {};
     const bool is_of_state = error == Error::kOutOfOrderSequenceNumber ||
                              error == Error::kUnknownProducerId ||
                              (error == Error::kInvalidProducerEpoch && !batch.is_transactional());
@@ -158,6 +164,7 @@ class WritesDetective : public Detective {
     return {};
   }
 
+  std::map<std::tuple<int32_t, TopicPartition, ProducerId>, uint64_t> fenced_at_;  // by node
   std::map<uint32_t, int32_t> epochs_;  // of producers, by the CRC of their batches
 };
 
