@@ -63,9 +63,13 @@ class EligibleLeadersChecker final : public PropertyChecker {
         violated(finding_at(moment, {.partition = id}, "eligible-not-in-sync", "",
                             fmt::format("the controllers list node {} as both", member)));
     // Changes that are committed together are reported as one.
-    if (event.is_unclean && !may_pass_over_ && event.leader != before.leader &&
-        event.partition_epoch == before.partition_epoch + 1)
-      judge_unclean(moment, before, event.leader);
+    const bool is_next = event.partition_epoch == before.partition_epoch + 1;
+    // `is_unclean` stays set until a leader has recovered.
+    const bool is_unclean = event.is_unclean && event.leader >= 0 &&
+                            event.leader != before.leader &&
+                            std::ranges::count(before.in_sync, event.leader) == 0 &&
+                            std::ranges::count(before.eligible, event.leader) == 0;
+    if (is_next && is_unclean && !may_pass_over_) judge_unclean(moment, before, event.leader);
   }
 
  private:

@@ -28,20 +28,32 @@ class RecoveryChecker final : public PropertyChecker {
   RecoveryChecker() : PropertyChecker("S2") {}
 
   void on(const Moment& moment, const history::LogAppended&) {
-    tail_of(moment).leaders_end = kNoOffset;
+    // A leader that does not know of its successor will have to truncate these records, too.
+    if (!tail_of(moment).is_replaced) tail_of(moment).leaders_end = kNoOffset;
   }
+  void on(const Moment& moment, const history::LeaderEnded&) { step_down(tail_of(moment)); }
   void on(const Moment& moment, const history::WatermarkMoved& event) {
     tail_of(moment).committed = event.offset;
   }
   void on(const Moment& moment, const history::LeaderBegan& event) {
-    for (auto& [node, tail] : tails_[moment.header.entity])
-      if (node != moment.header.node && !crashed_.contains(node))
-        tail.leaders_end = std::min(tail.leaders_end, event.end_offset);
+    for (auto& [node, tail] : tails_[moment.header.entity]) {
+      if (node == moment.header.node || crashed_.contains(node)) continue;
+      tail.leaders_end = std::min(tail.leaders_end, event.end_offset);
+      tail.is_replaced = tail.leads;
+    }
+    // Controllers do not report the end of their leadership.
+    tail_of(moment).leads = !event.topic.starts_with("__cluster");
+    tail_of(moment).is_replaced = false;
   }
   void on(const Moment& moment, const history::NodeCrashed&) {
     crashed_.insert(moment.header.node);
   }
-  void on(const Moment& moment, const history::NodeStarted&) { crashed_.erase(moment.header.node); }
+  void on(const Moment& moment, const history::NodeStarted&) {
+    crashed_.erase(moment.header.node);
+    for (auto& [entity, tails] : tails_)
+      if (const auto own = tails.find(moment.header.node); own != tails.end())
+        step_down(own->second);
+  }
 
   void on(const Moment& moment, const InLog<history::LogRecovered>& in_log) {
     const auto& [log, event] = in_log;
@@ -98,7 +110,10 @@ class RecoveryChecker final : public PropertyChecker {
     Offset committed = 0;
     // Where the log of a new leader ended, if this replica has appended nothing since.
     Offset leaders_end = kNoOffset;
+    bool leads = false;        // as far as its node knows
+    bool is_replaced = false;  // although it leads
   };
+  static void step_down(Tail& tail) { tail.leads = tail.is_replaced = false; }
   Tail& tail_of(const Moment& moment) { return tails_[moment.header.entity][moment.header.node]; }
 
   // NOLINTNEXTLINE(readability-function-size): the words of one finding

@@ -103,7 +103,9 @@ void ReplicaHistory::lose_disk(int32_t node) {
 }
 
 void ReplicaHistory::suspect(int32_t node) {
-  ended_.try_emplace(node, doubted_.contains(node));
+  // A process that ends before it opens its logs may have registered without learning its epoch.
+  // The controllers then take the next one for crashed, as in Kafka.
+  ended_[node] = doubted_.contains(node);
   doubt(node);
 }
 

@@ -38,6 +38,7 @@ class ControllersDetective : public Detective {
                      fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
                                  name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000)));
     broker.is_new = epoch >= 0 && epoch != event.epoch;
+    broker.is_trusted = broker.claimed_epoch == epoch;
     broker.is_unclean = broker.is_new && std::exchange(broker.has_crashed, false);
     for (const TopicPartition& id : partitions_) before_.emplace(id, cluster_.decided(id));
     if (!decision_) decision_ = index_;
@@ -83,6 +84,7 @@ class ControllersDetective : public Detective {
     bool has_crashed = false;  // since its last registration
     bool is_new = false;       // the present decision registers another process
     bool is_unclean = false;   // and that follows a crash
+    bool is_trusted = false;   // it has claimed a clean stop in the epoch before
     bool may_lack_disk = false;
     int32_t heard_by = -1;  // the controller that accepted its last heartbeat
     int64_t heard_ns = 0;
@@ -119,8 +121,9 @@ class ControllersDetective : public Detective {
     if (after.leader < 0 || after.leader == before.leader) return {};
     const std::string elect =
         fmt::format("elect {} to lead {}", name(after.leader), name_of(after));
-    if (!after.is_unclean || failure_.permits_unclean_elections || has_failed_disks_ ||
-        has_moves_ || after.partition_epoch != before.partition_epoch + 1)
+    if (!after.is_unclean || contains(before.eligible, after.leader) ||
+        failure_.permits_unclean_elections || has_failed_disks_ || has_moves_ ||
+        after.partition_epoch != before.partition_epoch + 1)
       return {};
     for (const int32_t member : before.in_sync.empty() ? before.eligible : before.in_sync)
       if (member != after.leader && !brokers_[member].is_new && !brokers_[member].may_lack_disk)
@@ -199,7 +202,7 @@ class ControllersDetective : public Detective {
     for (const int32_t member : complete) {
       const Broker& broker = brokers_[member];
       const bool may_lack = broker.has_crashed || broker.is_unclean || broker.may_lack_disk ||
-                            (broker.is_new && broker.claimed_epoch < 0);
+                            (broker.is_new && !broker.is_trusted);
       if (!may_lack && !contains(after.eligible, member) && !contains(after.in_sync, member))
         return fmt::format(
             "remove {} from the eligible leaders of {}, although it has all committed records",

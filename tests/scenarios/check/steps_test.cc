@@ -126,6 +126,15 @@ TEST(Steps, an_unclean_election_waits_for_an_eligible_replica_that_is_down) {
   }
 }
 
+TEST(Steps, a_partition_that_loses_its_recovering_leader_has_no_election) {
+  Story story(cluster());
+  story.tell(1, BrokerDecided{2, 10, "active"});
+  story.tell(1, PartitionDecided{"orders", 0, 2, 4, 9, {2}, {}, true});
+  story.tell(2, NodeCrashed{"b2", "kill"});
+  story.tell(1, PartitionDecided{"orders", 0, -1, 5, 10, {}, {2}, true});
+  EXPECT_EQ(breach(story, "unclean-election-permitted"), "");
+}
+
 TEST(Steps, an_eligible_replica_is_not_in_sync) {
   EXPECT_FALSE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {3}, false}, "eligible-not-in-sync"));
   EXPECT_TRUE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {2}, false}, "eligible-not-in-sync"));
