@@ -106,8 +106,16 @@ class WaitsDetective : public Detective {
   std::optional<Decision> awaited_in(const Partition& partition,
                                      const PartitionDecided& decided) const {
     if (decided.topic.empty() || partition.copies.empty()) return std::nullopt;
-    if (decided.leader < 0) return fenced_in_vain(partition);
     const std::string id = name_of(decided);
+    if (decided.leader < 0) {
+      for (const int32_t member : decided.in_sync.empty() ? decided.eligible : decided.in_sync)
+        if (const auto started = cluster_.up_since(member); started && is_active(member))
+          return owed(
+              std::max(partition.decided_at, *started), "controllers",
+              fmt::format("do not elect {} to lead {}, although it is unfenced and may lead",
+                          name(member), id));
+      return fenced_in_vain(partition);
+    }
     if (!cluster_.up_since(decided.leader))
       return owed(
           down_since_.contains(decided.leader) ? down_since_.at(decided.leader) : 0, "controllers",

@@ -182,7 +182,7 @@ class ClassicGroupsDetective : public Detective {
 
   // As in Kafka, a coordinator accepts all heartbeats while it loads.
   void on(const history::LeaderBegan& event) {
-    if (event.topic != "__consumer_offsets") return;
+    if (event.topic != kOffsetsTopic) return;
     for (auto& [id, group] : groups_) group.coordinators.erase(node());
   }
   void on(const history::OffsetsLoaded& event) {
@@ -266,7 +266,9 @@ class ClassicGroupsDetective : public Detective {
     bool has_static_members = false;
   };
 
-  bool is_judged(const Group& group) const { return !group.is_mixed && !cluster_.has_lost_state(); }
+  bool is_judged(const Group& group) const {
+    return !group.is_mixed && !cluster_.has_lost(kOffsetsTopic);
+  }
   Member& hear(Group& group, const std::string& id) const {
     Member& member = group.members[id];
     member.node = exchange().client;

@@ -229,8 +229,10 @@ void ClusterState::on(const history::LeaderBegan& event) {
   const TopicPartition id{event.topic, event.partition};
   last_leaders_[id] = std::max(last_leaders_[id], std::pair(event.epoch, node_));
   const bool is_latest = event.epoch >= decided(id).epoch;
-  has_lost_state_ |=
-      event.topic.starts_with("__") && is_latest && event.end_offset < committed_[id];
+  const auto last = last_committed_.find(id);
+  const bool differs =
+      decided(id).is_unclean && last != last_committed_.end() && !replica.has(last->second);
+  if (is_latest && (event.end_offset < committed_[id] || differs)) lost_.insert(event.topic);
 }
 
 void ClusterState::on(const history::LeaderEnded& event) { change(event).leads = false; }
@@ -238,7 +240,10 @@ void ClusterState::on(const history::LeaderEnded& event) { change(event).leads =
 void ClusterState::on(const history::WatermarkMoved& event) {
   const TopicPartition id{event.topic, event.partition};
   logs_[{node_, id}].watermarks[index_] = event.offset;
-  committed_[id] = std::max(committed_[id], event.offset);
+  if (event.offset <= committed_[id]) return;
+  committed_[id] = event.offset;
+  if (const StoredBatch* const last = replica(node_, id).batch_at(event.offset - 1))
+    last_committed_[id] = {last->base_offset, last->last_offset, last->crc};
 }
 
 void ClusterState::on(const history::ControllerState& event) {
@@ -250,7 +255,6 @@ void ClusterState::on(const history::ControllerState& event) {
 
 void ClusterState::on(const history::PartitionDecided& event) {
   decided_[{event.topic, event.partition}] = event;
-  has_lost_state_ |= event.topic.starts_with("__") && event.is_unclean;
 }
 
 }  // namespace faultline::why

@@ -18,6 +18,9 @@
 namespace faultline::why {
 
 inline constexpr std::string_view kMetadataTopic = "__cluster_metadata";
+inline constexpr std::string_view kOffsetsTopic = "__consumer_offsets";
+inline constexpr std::string_view kTransactionsTopic = "__transaction_state";
+inline constexpr std::string_view kShareStateTopic = "__share_group_state";
 
 struct StoredBatch : history::Batch {
   ProducerId producer = -1;
@@ -88,9 +91,11 @@ class ClusterState {
   std::optional<uint64_t> healed_at(const std::vector<int32_t>& nodes = {}) const;
   // Returns whether a fault has ever damaged the node's disk or made it return an error.
   bool has_bad_disk(int32_t node) const { return bad_disks_.contains(node); }
-  // Returns whether committed records of controllers or coordinators have been lost. From then on,
-  // they may contradict their predecessors.
-  bool has_lost_state() const { return has_lost_state_; }
+  // Returns whether committed records of this internal topic, or of the controllers, have been
+  // lost. From then on, its leaders may contradict their predecessors.
+  bool has_lost(std::string_view topic) const {
+    return lost_.contains(topic) || lost_.contains(kMetadataTopic);
+  }
 
  private:
   Replica& change(const auto& event);
@@ -135,7 +140,8 @@ class ClusterState {
   std::set<int32_t> bad_disks_;
   std::map<Uuid, std::string> topics_;
   check::OpenTransactions transactions_;
-  bool has_lost_state_ = false;
+  std::map<TopicPartition, history::Batch> last_committed_;
+  std::set<std::string, std::less<>> lost_;  // topics
 };
 
 }  // namespace faultline::why

@@ -69,8 +69,8 @@ class ConsumerGroupsDetective : public Detective {
   void on_answered(const Heartbeat& request, const Heartbeat::Response& response) {
     Group& group = groups_[request.group_id];
     Member& member = group.members[request.member_id];
-    const bool was_current =
-        is_recent(member) && member.epoch == request.member_epoch && !cluster_.has_lost_state();
+    const bool was_current = is_recent(member) && member.epoch == request.member_epoch &&
+                             !cluster_.has_lost(kOffsetsTopic);
     if (response.error_code == Error::kFencedMemberEpoch && was_current)
       suspect(fmt::format("fences {} in group {}, although {} is the epoch that it was given last",
                           name(member.node), request.group_id, member.epoch));

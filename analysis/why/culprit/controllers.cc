@@ -38,6 +38,8 @@ class ControllersDetective : public Detective {
                      fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
                                  name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000)));
     broker.is_new = epoch >= 0 && epoch != event.epoch;
+    broker.is_serving |=
+        event.state == BrokerDecided::kActive && cluster_.up_since(event.broker).has_value();
     broker.is_trusted = broker.claimed_epoch == epoch;
     broker.is_unclean = broker.is_new && std::exchange(broker.has_crashed, false);
     for (const TopicPartition& id : partitions_) before_.emplace(id, cluster_.decided(id));
@@ -52,7 +54,9 @@ class ControllersDetective : public Detective {
   void on(const OperationAsked& event) {
     has_moves_ |= event.what == OperationAsked::kReassignPartitions;
   }
-  void on(const NodeCrashed&) { brokers_[node()].has_crashed = true; }
+  // A process that has not opened its logs leaves them as clean as they were.
+  void on(const NodeCrashed&) { brokers_[node()].has_crashed |= brokers_[node()].is_serving; }
+  void on(const NodeStopped&) { brokers_[node()].is_serving = false; }
   void on(const DiskDamaged&) { brokers_[node()].may_lack_disk = true; }
   void on(const FaultInjected& event) {
     has_failed_disks_ |= event.what == "disk_death" || event.what == "disk_replaced";
@@ -81,6 +85,7 @@ class ControllersDetective : public Detective {
 
  private:
   struct Broker {
+    bool is_serving = false;   // since it was unfenced, until it stops
     bool has_crashed = false;  // since its last registration
     bool is_new = false;       // the present decision registers another process
     bool is_unclean = false;   // and that follows a crash

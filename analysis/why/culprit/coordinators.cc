@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// A coordinator confirms a change only after its log has committed a record that says the same.
-// Finds one that writes something else, or does not wait.
+// A coordinator or controller confirms a change only after its log has committed a record that says
+// the same. Finds one that writes something else, or does not wait.
 #include <map>
 
 #include "analysis/why/culprit/suspects.h"
+#include "broker/wire/messages/allocate_producer_ids.h"
+#include "broker/wire/messages/alter_partition.h"
+#include "broker/wire/messages/broker_registration.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/offset_commit.h"
 #include "broker/wire/messages/sync_group.h"
@@ -15,8 +18,6 @@ namespace faultline::why {
 namespace {
 
 using history::TransactionDecided;
-
-constexpr std::string_view kOffsetsTopic = "__consumer_offsets";
 
 class CoordinatorsDetective : public Detective {
  public:
@@ -68,10 +69,29 @@ class CoordinatorsDetective : public Detective {
                        text_of(response.assignment->topic_partitions));
   }
 
+  void on_answered(const wire::AlterPartitionRequest&,
+                   const wire::AlterPartitionResponse& response) {
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.error_code == Error::kNone) judge_decision("an in-sync set");
+  }
+  void on_answered(const wire::AllocateProducerIdsRequest&,
+                   const wire::AllocateProducerIdsResponse& response) {
+    if (response.error_code == Error::kNone) judge_decision("a block of producer ids");
+  }
+  void on_answered(const wire::BrokerRegistrationRequest&,
+                   const wire::BrokerRegistrationResponse& response) {
+    const Replica& log = cluster_.replica(node(), {std::string(kMetadataTopic), 0});
+    if (response.error_code == Error::kNone && log.leads &&
+        response.broker_epoch >= log.watermark())
+      suspect(fmt::format(
+          "confirms the registration of {} before the controllers have committed it", client()));
+  }
+
   void on(const TransactionDecided& event) {
     if (event.progress == TransactionDecided::kWriting) writing_[{node(), event.id}] = index_;
     if (event.progress == TransactionDecided::kStored &&
-        lacks_commit("__transaction_state", writing_[{node(), event.id}]))
+        lacks_commit(kTransactionsTopic, writing_[{node(), event.id}]))
       suspect(fmt::format("confirms the state {} of {} before __transaction_state has committed it",
                           event.phase, event.id));
   }
@@ -124,6 +144,12 @@ class CoordinatorsDetective : public Detective {
     return has_log;
   }
 
+  void judge_decision(std::string_view what) {
+    if (lacks_commit(kMetadataTopic, exchange().received_before))
+      suspect(fmt::format("confirms {} to {} before the controllers have committed it", what,
+                          client()));
+  }
+
   void judge_offsets(const auto& request, const auto& response, ProducerId producer) {
     std::set<TopicPartition> confirmed;
     for (const auto& topic : response.topics)
@@ -163,7 +189,7 @@ class CoordinatorsDetective : public Detective {
 
   void judge_assignment(const std::string& group, const Membership& membership,
                         const std::string& told) {
-    if (!logs_.contains(node()) || has_unread_commit(0) || cluster_.has_lost_state()) return;
+    if (!logs_.contains(node()) || has_unread_commit(0) || cluster_.has_lost(kOffsetsTopic)) return;
     bool has_other = false;
     for (const auto& [place, stored] : logs_[node()].assignments[membership]) {
       if (stored == told && is_committed(place)) return;
@@ -182,9 +208,10 @@ class CoordinatorsDetective : public Detective {
 }  // namespace
 
 std::unique_ptr<Detective> detective_of_coordinators(const Case& shared) {
-  return std::make_unique<
-      Following<CoordinatorsDetective, wire::OffsetCommitRequest, wire::TxnOffsetCommitRequest,
-                wire::SyncGroupRequest, wire::ConsumerGroupHeartbeatRequest>>(shared);
+  return std::make_unique<Following<
+      CoordinatorsDetective, wire::OffsetCommitRequest, wire::TxnOffsetCommitRequest,
+      wire::SyncGroupRequest, wire::ConsumerGroupHeartbeatRequest, wire::AlterPartitionRequest,
+      wire::AllocateProducerIdsRequest, wire::BrokerRegistrationRequest>>(shared);
 }
 
 }  // namespace faultline::why

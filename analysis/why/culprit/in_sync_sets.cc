@@ -123,7 +123,7 @@ class InSyncDetective : public Detective {
     for (const auto& topic : request.topics)
       for (const Asked& asked : topic.partitions)
         all[{topic.topic_id, asked.partition_index}] = &asked;
-    if (cluster_.has_lost_state()) return;
+    if (cluster_.has_lost(kMetadataTopic)) return;
     for (const auto& topic : response.topics)
       for (const Answer& answer : topic.partitions)
         if (const Asked* const asked = all[{topic.topic_id, answer.partition_index}])

@@ -40,13 +40,33 @@ class LogsDetective : public Detective {
                       name_of(event), event.end_offset, log.watermark()));
   }
 
+  // Checkers report open transactions that it forgets, and ended ones that it takes for open.
+  void on(const history::LogRebuilt& event) {
+    const Replica& log = cluster_.replica(node(), id_of(event));
+    for (const Offset first : event.open_transactions) {
+      const auto begins_there = [first](const auto& each) { return each.first_offset == first; };
+      const check::OpenTransactions& known = cluster_.transactions();
+      const StoredBatch* const batch = log.batch_at(first);
+      if (batch == nullptr || log.is_compacted ||
+          std::ranges::any_of(known.open_at(node(), id_of(event)), begins_there) ||
+          std::ranges::any_of(known.ended_at(node(), id_of(event)), begins_there))
+        continue;
+      // A process may end between an append and its report of the transaction.
+      if (batch->producer < 0 || first < log.watermark())
+        suspect(fmt::format(
+            "restores the producers of {} with a transaction that is open since offset {}, "
+            "although none has begun there",
+            name_of(event), first));
+    }
+  }
+
   void on_event() {
     const auto stopped = events_.as<server::BrokerStopped>(index_);
     if (stopped && !stopped->is_clean && is_calm() && !cluster_.has_bad_disk(node()) &&
         failure_.finding.rule == "brokers-stay-up")
       suspect("exits by itself: " + stopped->reason);
     const auto failed = events_.as<server::LogDirFailed>(index_);
-    if (failed && !cluster_.has_bad_disk(node()) && !cluster_.has_lost_state())
+    if (failed && !cluster_.has_bad_disk(node()) && !cluster_.has_lost(kMetadataTopic))
       suspect("gives up its log directory, although its disk has had no error: " + failed->reason);
   }
 

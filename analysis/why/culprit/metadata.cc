@@ -137,7 +137,7 @@ class MetadataDetective : public Detective {
   void on(const history::NodeStarted&) { applied_.erase(node()); }
 
   void on_answered(const wire::MetadataRequest&, const wire::MetadataResponse& response) {
-    if (!metadata_.is_exact || cluster_.has_lost_state()) return;
+    if (!metadata_.is_exact || cluster_.has_lost(kMetadataTopic)) return;
     for (const auto& topic : response.topics)
       for (const auto& each : topic.partitions)
         if (each.leader_id >= 0) suspect(wrong_with(topic.topic_id, each));
@@ -214,7 +214,8 @@ class MetadataDetective : public Detective {
 
   bool is_comparable() const {
     const Replica& log = cluster_.replica(node(), {std::string(kMetadataTopic), 0});
-    return metadata_.is_exact && !cluster_.has_lost_state() && log.watermark() == metadata_.end;
+    return metadata_.is_exact && !cluster_.has_lost(kMetadataTopic) &&
+           log.watermark() == metadata_.end;
   }
 
   void judge_brokers() {

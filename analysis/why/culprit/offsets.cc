@@ -69,7 +69,7 @@ class OffsetsDetective : public Detective {
 
   void on_answered(const wire::OffsetFetchRequest& request,
                    const wire::OffsetFetchResponse& response) {
-    if (cluster_.has_lost_state()) return;
+    if (cluster_.has_lost(kOffsetsTopic) || cluster_.has_lost(kTransactionsTopic)) return;
     if (response.error_code == Error::kNone)
       for (const auto& topic : response.topics)
         judge_all(request.group_id, topic.name, topic.partitions, request.require_stable);

@@ -91,7 +91,7 @@ class ProducersDetective : public Detective {
 
   void on_answered(const wire::AllocateProducerIdsRequest&,
                    const wire::AllocateProducerIdsResponse& response) {
-    if (response.error_code != Error::kNone || cluster_.has_lost_state()) return;
+    if (response.error_code != Error::kNone || cluster_.has_lost(kTransactionsTopic)) return;
     const int64_t end = response.producer_id_start + response.producer_id_len;
     for (const auto& [other_start, other_end] : blocks_)
       if (other_start < end && response.producer_id_start < other_end)
@@ -104,7 +104,7 @@ class ProducersDetective : public Detective {
 
   void on_answered(const wire::InitProducerIdRequest& request,
                    const wire::InitProducerIdResponse& response) {
-    if (response.error_code != Error::kNone || cluster_.has_lost_state()) return;
+    if (response.error_code != Error::kNone || cluster_.has_lost(kTransactionsTopic)) return;
     const std::string owner = request.transactional_id.value_or("");
     const auto [known, is_new] = owners_.emplace(response.producer_id, owner);
     const bool is_own =

@@ -26,7 +26,7 @@ class ShareGroupsDetective : public Detective {
     const Offset log_start = cluster_.replica(node(), id_of(event)).start;
     const auto unfinished = queue.unfinished.lower_bound(log_start);
     if (unfinished != queue.unfinished.end() && *unfinished < event.start &&
-        !cluster_.has_lost_state())
+        !cluster_.has_lost(kShareStateTopic))
       suspect(
           fmt::format("loads the state of group {} for {} and starts at offset {}, although offset "
                       "{} is not finished",
@@ -37,6 +37,10 @@ class ShareGroupsDetective : public Detective {
     Queue& queue = queues_[{event.group, id_of(event)}];
     const uint64_t loaded_at = queue.loads[node()];
     const Replica& log = cluster_.replica(node(), id_of(event));
+    if (event.end > log.watermark() && log.leads)
+      suspect(
+          fmt::format("hands out offset {} of {} to group {}, although the high watermark is {}",
+                      event.end - 1, name_of(event), event.group, log.watermark()));
     for (const auto& [other, index] : queue.loads)
       if (loaded_at < index && index < log.settled_at &&
           cluster_.replica(other, id_of(event)).led_epoch < log.led_epoch)
@@ -45,9 +49,14 @@ class ShareGroupsDetective : public Detective {
             name_of(event), event.group, name(other)));
     for (Offset offset = event.start; offset < event.end; ++offset) {
       queue.unfinished.insert(offset);
+      Delivery& last = queue.deliveries[offset];
+      if (last.node == node() && last.index > loaded_at && event.deliveries != last.count + 1)
+        suspect(fmt::format("counts delivery {} of offset {} of {} after delivery {}",
+                            event.deliveries, offset, name_of(event), last.count));
+      last = {node(), index_, event.deliveries};
       const auto confirmed = queue.confirmed.find(offset);
       if (confirmed != queue.confirmed.end() && confirmed->second < loaded_at &&
-          !cluster_.has_lost_state())
+          !cluster_.has_lost(kShareStateTopic))
         suspect(wrong_step(loaded_at, name(),
                            fmt::format("loads the state of group {} for {} with offset {} "
                                        "available, although it was stored as finished",
@@ -61,6 +70,13 @@ class ShareGroupsDetective : public Detective {
     const bool is_verdict = event.reason == kShareAccepted || event.reason == kShareRejected ||
                             event.reason == kShareReleased;
     for (Offset offset = event.start; offset < event.end; ++offset) {
+      const Replica& log = cluster_.replica(node(), id_of(event));
+      const StoredBatch* const stored = log.batch_at(offset);
+      if (event.reason == kShareGone && offset >= log.start && !log.is_compacted &&
+          stored != nullptr && (stored->producer < 0 || stored->sequence >= 0))
+        suspect(
+            fmt::format("gives up offset {} of {} for group {} as deleted, although its log has it",
+                        offset, name_of(event), event.group));
       if (is_finished) queue.unfinished.erase(offset);
       if (is_finished && event.reason == kShareConfirmed) queue.confirmed.emplace(offset, index_);
       if (is_verdict && has_traffic() && !queue.verdicts.contains({event.member, offset}))
@@ -71,7 +87,13 @@ class ShareGroupsDetective : public Detective {
   }
 
  private:
+  struct Delivery {
+    int32_t node = -1;
+    uint64_t index = 0;
+    int count = 0;
+  };
   struct Queue {
+    std::map<Offset, Delivery> deliveries;              // the last of each
     std::map<int32_t, uint64_t> loads;                  // by node
     std::set<Offset> unfinished;                        // but delivered
     std::map<Offset, uint64_t> confirmed;               // as finished, by this event

@@ -36,7 +36,7 @@ class ShareStatesDetective : public Detective {
   }
 
   void on(const history::LogAppended& event) {
-    if (event.topic != "__share_group_state") return;
+    if (event.topic != kShareStateTopic) return;
     const Slice* const bytes = contents_.bytes_of(event.batch);
     const Record place{node(), id_of(event), event.batch, index_};
     if (bytes == nullptr) return unread_.push_back(place);
@@ -151,7 +151,7 @@ class ShareStatesDetective : public Detective {
           return each.node == node() && (each.index == index_ || log_of(each).has(each.batch));
         });
     if (log_of(record).leads && previous != queue.records.rend() &&
-        previous->state_epoch == record.state_epoch && !cluster_.has_lost_state())
+        previous->state_epoch == record.state_epoch && !cluster_.has_lost(kShareStateTopic))
       judge_step(key, previous->state, record.state);
     queue.records.push_back(std::move(record));
   }

@@ -53,7 +53,7 @@ class TransactionsDetective : public Detective {
                       "raised the epoch to {}",
                       client(), response.producer_epoch, epoch));
     if (response.error_code == Error::kNone && is_commit && *is_commit != request.committed &&
-        !cluster_.has_lost_state())
+        !cluster_.has_lost(kTransactionsTopic))
       suspect(fmt::format("confirms to {} that the transaction of {} is {}, although it is {}",
                           client(), request.transactional_id, outcome(request.committed),
                           outcome(*is_commit)));
@@ -95,7 +95,7 @@ class TransactionsDetective : public Detective {
     for (const auto& result : response.results_by_transaction)
       for (const auto& topic : result.topic_results)
         for (const auto& each : topic.results_by_partition)
-          if (each.partition_error_code == Error::kNone && !cluster_.has_lost_state() &&
+          if (each.partition_error_code == Error::kNone && !cluster_.has_lost(kTransactionsTopic) &&
               fenced_.contains({&exchange(), result.transactional_id}))
             suspect(fmt::format("lets {} write to {}-{}, although it has fenced that epoch",
                                 result.transactional_id, topic.name, each.partition_index));
@@ -103,7 +103,7 @@ class TransactionsDetective : public Detective {
 
   void on(const LogAppended& event) {
     const Replica& log = cluster_.replica(node(), id_of(event));
-    if (event.topic != "__transaction_state" || !log.leads) return;
+    if (event.topic != kTransactionsTopic || !log.leads) return;
     const Slice* const bytes = contents_.bytes_of(event.batch);
     if (bytes == nullptr) {
       unread_.emplace_back(id_of(event), event.batch);
@@ -117,7 +117,9 @@ class TransactionsDetective : public Detective {
 
   void on(const LogTransaction& event) {
     const Replica& log = cluster_.replica(node(), id_of(event));
-    if (event.state != LogTransaction::kBegun || !log.leads || cluster_.has_lost_state()) return;
+    if (event.state != LogTransaction::kBegun || !log.leads ||
+        cluster_.has_lost(kTransactionsTopic))
+      return;
     const std::string begins = fmt::format("begins a transaction of producer {} at offset {} of {}",
                                            event.producer_id, event.first_offset, name_of(event));
     const std::string& phase = phases_[event.producer_id];
@@ -171,7 +173,7 @@ class TransactionsDetective : public Detective {
     const auto known = epochs_.find(request.producer_id);
     if (is_fenced && known != epochs_.end() && known->second == request.producer_epoch &&
         stored_epochs_[{node(), request.producer_id}] == known->second &&
-        !cluster_.has_lost_state())
+        !cluster_.has_lost(kTransactionsTopic))
       suspect(fmt::format("fences the producer of {}, although {} is its present epoch", id,
                           known->second));
   }

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "broker/server/server_events.h"
-#include "broker/wire/messages/alter_partition.h"
+#include "broker/wire/messages/allocate_producer_ids.h"
 #include "broker/wire/messages/broker_heartbeat.h"
 #include "tests/analysis/why/right_and_wrong.h"
 
@@ -124,6 +124,36 @@ TEST(CulpritInReplicas, of_a_dropped_replica_is_the_silent_broker_or_the_control
         run.culprit("healthy-replica-stays-in-sync"),
         is_silent ? "b3 sends no heartbeats" : "controllers remove b3 from the in-sync set");
   }
+}
+
+TEST(CulpritInReplicas, is_a_log_that_restores_a_transaction_that_never_began) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        if (!is_wrong) run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
+        run.add(1, LogRebuilt{.topic = "orders", .end_offset = 1, .open_transactions = {0}});
+      },
+      "b1 restores the producers of orders-0 with a transaction that is open since offset 0");
+}
+
+TEST(CulpritInReplicas, is_a_leader_that_hands_out_an_uncommitted_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        if (!is_wrong) commit_first(run);
+        run.add(1, ShareTaken{"cooks", "orders", 0, 0, 1, "m", 1});
+      },
+      "b1 hands out offset 0 of orders-0 to group cooks, although the high watermark is 0");
+}
+
+TEST(CulpritInReplicas, is_a_controller_that_answers_before_its_decision_is_committed) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask_around(2, 3, wire::AllocateProducerIdsRequest{}, {.producer_id_len = 1000}, 0, [&] {
+          run.add(3, LogAppended{"__cluster_metadata", 0, {0, 0, 1}});
+          if (!is_wrong) run.add(3, WatermarkMoved{"__cluster_metadata", 0, 1, 1});
+        });
+      },
+      "b3 confirms a block of producer ids to b2 before");
 }
 
 }  // namespace

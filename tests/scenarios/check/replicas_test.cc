@@ -407,6 +407,23 @@ TEST(Replicas, permit_the_loss_of_as_many_copies_as_an_ack_is_worth) {
   EXPECT_EQ(after_power_losses({1, 2}), "held");
 }
 
+// It may have registered without learning its epoch, so the controllers do not trust it any more.
+TEST(Replicas, doubt_a_broker_whose_process_ends_before_it_opens_its_logs) {
+  for (const int stops : {1, 2}) {
+    ClusterStory story;
+    story.lead(1, 1, 0);
+    story.send(1);
+    story.append_at({1, 2}, 0, 1);
+    commit(story, 1, 1, 1, {1, 2});
+    for (int i = 0; i < stops; ++i) story.tell(2, history::NodeStopped{"b2"});
+    story.tell(2, history::LogRecovered{"orders", 0, 0, 1, true, {}});
+    story.tell(1, history::NodeCrashed{"b1", "power_loss"});
+    story.tell(1, history::LogRecovered{"orders", 0, 0, 0, false, {}});
+    story.lead(1, 2, 0);
+    EXPECT_EQ(story.end().property("I2")->violations > 0, stops == 1);
+  }
+}
+
 // That the copies of others are in doubt explains nothing while one of them still has the record.
 TEST(Replicas, permit_a_leader_to_lack_something_only_after_a_fault_of_its_own) {
   for (const int32_t leader : {1, 3}) {

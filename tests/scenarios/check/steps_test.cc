@@ -223,6 +223,22 @@ TEST(Steps, a_follower_may_die_while_it_truncates_what_its_new_leader_lacks) {
   EXPECT_TRUE(is_recovery_wrong(1, false));
 }
 
+TEST(Steps, a_replaced_leader_may_die_while_it_truncates_what_it_has_appended_since) {
+  for (const bool is_replaced : {false, true}) {
+    Story story(cluster());
+    story.open();
+    story.tell(1, LeaderBegan{"orders", 0, 0, 0});
+    story.append(0);
+    story.tell(2, LeaderBegan{"orders", 0, 1, 1});
+    if (!is_replaced) story.tell(1, LeaderEnded{"orders", 0, 1});
+    story.append(1);
+    story.flush(2);
+    story.crash("kill");
+    story.recover(1);
+    EXPECT_EQ(breach(story, "flushed-records-kept").empty(), is_replaced);
+  }
+}
+
 // Node `loader` loads an outdated state. Node 1 was the coordinator, and node 2 is now.
 bool is_load_wrong(int32_t loader) {
   Story story(cluster());
