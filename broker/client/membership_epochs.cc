@@ -63,6 +63,8 @@ Task<void> Membership::run_epochs() {
 // heartbeat omits to other members, while they are still read here.
 Task<Result<void>> Membership::learn_topic_ids() {
   for (const std::string& topic : topics_) {
+    // A request for metadata may wait behind a fetch for longer than the session lasts.
+    if (told_ && topic_ids_.contains(topic)) continue;
     const Result<Uuid> id = co_await cluster_.id_of(topic);
     if (!id && id.error().code == ErrorCode::kCancelled) co_return std::unexpected(id.error());
     if (id) topic_ids_[topic] = *id;
