@@ -9,7 +9,9 @@
 #include "broker/wire/messages/heartbeat.h"
 #include "broker/wire/messages/join_group.h"
 #include "broker/wire/messages/leave_group.h"
+#include "broker/wire/messages/offset_commit.h"
 #include "broker/wire/messages/sync_group.h"
+#include "broker/wire/messages/txn_offset_commit.h"
 #include "broker/wire/record_prefix.h"
 
 namespace faultline::why {
@@ -124,6 +126,15 @@ class ClassicGroupsDetective : public Detective {
                       "{} of generation {}",
                       client(), request.generation_id, request.group_id, coordinator.state.phase,
                       coordinator.state.generation));
+  }
+
+  void on_answered(const wire::OffsetCommitRequest& request,
+                   const wire::OffsetCommitResponse& response) {
+    judge_commit(request, response);
+  }
+  void on_answered(const wire::TxnOffsetCommitRequest& request,
+                   const wire::TxnOffsetCommitResponse& response) {
+    judge_commit(request, response);
   }
 
   void on_delivered(const wire::HeartbeatRequest& request,
@@ -269,6 +280,21 @@ class ClassicGroupsDetective : public Detective {
   bool is_judged(const Group& group) const {
     return !group.is_mixed && !cluster_.has_lost(kOffsetsTopic);
   }
+  void judge_commit(const auto& request, const auto& response) {
+    Group& group = groups_[request.group_id];
+    const Coordinator& coordinator = group.coordinators[node()];
+    const int32_t generation = request.generation_id_or_member_epoch;
+    if (!is_judged(group) || coordinator.changed_at == 0 ||
+        coordinator.changed_at >= exchange().received_before || generation < 0 ||
+        generation == coordinator.state.generation)
+      return;
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.error_code == Error::kNone)
+          suspect(fmt::format(
+              "accepts a commit of {} for generation {}, although group {} is in generation {}",
+              client(), generation, request.group_id, coordinator.state.generation));
+  }
   Member& hear(Group& group, const std::string& id) const {
     Member& member = group.members[id];
     member.node = exchange().client;
@@ -286,10 +312,10 @@ class ClassicGroupsDetective : public Detective {
 }  // namespace
 
 std::unique_ptr<Detective> detective_of_classic_groups(const Case& shared) {
-  return std::make_unique<Following<ClassicGroupsDetective, wire::JoinGroupRequest,
-                                    wire::SyncGroupRequest, wire::HeartbeatRequest,
-                                    wire::LeaveGroupRequest, wire::ConsumerGroupHeartbeatRequest>>(
-      shared);
+  return std::make_unique<
+      Following<ClassicGroupsDetective, wire::JoinGroupRequest, wire::SyncGroupRequest,
+                wire::HeartbeatRequest, wire::LeaveGroupRequest, wire::OffsetCommitRequest,
+                wire::TxnOffsetCommitRequest, wire::ConsumerGroupHeartbeatRequest>>(shared);
 }
 
 }  // namespace faultline::why

@@ -23,6 +23,7 @@ class ShareGroupsDetective : public Detective {
   void on(const ShareBegan& event) {
     Queue& queue = queues_[{event.group, id_of(event)}];
     queue.loads[node()] = index_;
+    queue.lock_ns = event.lock_ms * 1'000'000;
     const Offset log_start = cluster_.replica(node(), id_of(event)).start;
     const auto unfinished = queue.unfinished.lower_bound(log_start);
     if (unfinished != queue.unfinished.end() && *unfinished < event.start &&
@@ -77,6 +78,12 @@ class ShareGroupsDetective : public Detective {
         suspect(
             fmt::format("gives up offset {} of {} for group {} as deleted, although its log has it",
                         offset, name_of(event), event.group));
+      // Half of the time allows for any clock.
+      const int64_t held_ns = now_ns() - events_.header(queue.deliveries[offset].index).time_ns;
+      if (event.reason == kShareTimeout && held_ns < queue.lock_ns / 2)
+        suspect(fmt::format("takes offset {} of {} back after {} ms, although its lock lasts {} ms",
+                            offset, name_of(event), held_ns / 1'000'000,
+                            queue.lock_ns / 1'000'000));
       if (is_finished) queue.unfinished.erase(offset);
       if (is_finished && event.reason == kShareConfirmed) queue.confirmed.emplace(offset, index_);
       if (is_verdict && has_traffic() && !queue.verdicts.contains({event.member, offset}))
@@ -93,6 +100,7 @@ class ShareGroupsDetective : public Detective {
     int count = 0;
   };
   struct Queue {
+    int64_t lock_ns = 0;
     std::map<Offset, Delivery> deliveries;              // the last of each
     std::map<int32_t, uint64_t> loads;                  // by node
     std::set<Offset> unfinished;                        // but delivered

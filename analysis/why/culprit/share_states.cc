@@ -44,6 +44,7 @@ class ShareStatesDetective : public Detective {
         *bytes, [&](const auto& key, const auto& value, const auto&) {
           Record record = place;
           record.state_epoch = value.state_epoch;
+          record.leader_epoch = value.leader_epoch;
           record.state = {value.start_offset, value.state_batches};
           add({key.group_id, id_in(key, key.partition)}, std::move(record));
         });
@@ -111,6 +112,7 @@ class ShareStatesDetective : public Detective {
     history::Batch batch;
     uint64_t index = 0;  // of its append
     int32_t state_epoch = 0;
+    LeaderEpoch leader_epoch = 0;
     State state{};
   };
   struct Queue {
@@ -152,11 +154,17 @@ class ShareStatesDetective : public Detective {
         });
     if (log_of(record).leads && previous != queue.records.rend() &&
         previous->state_epoch == record.state_epoch && !cluster_.has_lost(kShareStateTopic))
-      judge_step(key, previous->state, record.state);
+      judge_step(key, *previous, record);
     queue.records.push_back(std::move(record));
   }
 
-  void judge_step(const Key& key, const State& before, const State& after) {
+  void judge_step(const Key& key, const Record& previous, const Record& next) {
+    if (next.leader_epoch < previous.leader_epoch)
+      return suspect(
+          fmt::format("stores a {} from the leader of epoch {}, although it knows of epoch {}",
+                      name_of_state(key), next.leader_epoch, previous.leader_epoch));
+    const State& before = previous.state;
+    const State& after = next.state;
     std::optional<Offset> lost;
     for (const wire::ShareStateBatch& batch : before.batches)
       for (Offset offset = batch.first_offset; offset <= batch.last_offset && !lost; ++offset)

@@ -27,7 +27,12 @@ class TransactionalProducersDetective : public Detective {
   }
   void on(const SendUnknown&) { given_up_.insert(node()); }
   void on(const TransactionEnding& event) {
-    open_[sender()].end = event.end;
+    Open& open = open_[sender()];
+    open.end = event.end;
+    if (event.end == TransactionEnding::kCommit && open.refusal != Error::kNone)
+      suspect(
+          fmt::format("commits the transaction of {}, although its offsets were rejected with {}",
+                      open.id, wire::to_string(open.refusal)));
     if (event.end == TransactionEnding::kCommit) ++ids_[open_[sender()].id].requested;
   }
   void on(const TransactionEnded& event) {
@@ -60,6 +65,15 @@ class TransactionalProducersDetective : public Detective {
   void on_sent(const wire::TxnOffsetCommitRequest& request) {
     judge_epoch("commits offsets", request.producer_id, request.producer_epoch);
   }
+  void on_delivered(const wire::TxnOffsetCommitRequest& request,
+                    const wire::TxnOffsetCommitResponse& response) {
+    Open* const open = open_at(node(), request.transactional_id);
+    if (open == nullptr) return;
+    open->refusal = Error::kNone;
+    for (const auto& topic : response.topics)
+      for (const auto& each : topic.partitions)
+        if (each.error_code != Error::kNone) open->refusal = each.error_code;
+  }
   void on_sent(const wire::EndTxnRequest& request) {
     judge_epoch("ends its transaction", request.producer_id, request.producer_epoch);
     if (const Open* const open = open_at(node(), request.transactional_id);
@@ -87,7 +101,8 @@ class TransactionalProducersDetective : public Detective {
   struct Open {
     std::string id;  // transactional.id
     int64_t commits_before = 0;
-    std::string end{};  // that its application wants; empty: none yet
+    std::string end{};             // that its application wants; empty: none yet
+    Error refusal = Error::kNone;  // of its last offsets
     int64_t unacked = 0;
     bool has_records = false;
     bool is_committed = false;

@@ -11,6 +11,7 @@
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/messages/share_fetch.h"
 #include "broker/wire/messages/share_group_heartbeat.h"
+#include "broker/wire/messages/txn_offset_commit.h"
 #include "tests/analysis/why/right_and_wrong.h"
 
 namespace faultline::why {
@@ -105,6 +106,31 @@ TEST(CulpritInClients, of_a_waiting_queue_is_the_first_side_that_does_not_act) {
         run.culprit({.subject = {.name = "group cooks", .from = 0}, .rule = "every-record-ends"}),
         kCulprits[steps]);
   }
+}
+
+TEST(CulpritInClients, is_not_a_former_member_but_the_coordinator_that_accepts_its_commit) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, GroupDecided{"vans", {"CompletingRebalance", 2, 1}, {"Stable", 2, 1}});
+        run.ask(kClient, 2,
+                wire::OffsetCommitRequest{.group_id = "vans",
+                                          .generation_id_or_member_epoch = is_wrong ? 1 : 2},
+                {.topics = {{.name = "orders", .partitions = {{}}}}}, 9);
+      },
+      "b2 accepts a commit of shop for generation 1");
+}
+
+TEST(CulpritInClients, is_a_processor_that_commits_although_its_offsets_were_rejected) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, TransactionBegun{"till"});
+        run.ask(kClient, 2, wire::TxnOffsetCommitRequest{.transactional_id = "till"},
+                {.topics = {{.name = "orders",
+                             .partitions = {{.error_code = KafkaError::kIllegalGeneration}}}}},
+                5);
+        run.add(kClient, TransactionEnding{is_wrong ? "commit" : "abort"});
+      },
+      "shop commits the transaction of till, although its offsets were rejected");
 }
 
 }  // namespace

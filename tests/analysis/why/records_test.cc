@@ -161,5 +161,16 @@ TEST(CulpritInRecords, is_a_leader_that_stores_a_queue_without_a_finished_record
       "b1 stores the state of group cooks for orders-0 without offset 3");
 }
 
+TEST(CulpritInRecords, is_a_share_coordinator_that_accepts_a_former_leader) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        for (const Offset offset : {0, 1})
+          store(run, "__share_group_state", wire::ShareSnapshotKey{"cooks", kOrders, 0},
+                wire::ShareSnapshotValue{.leader_epoch = offset == 1 && is_wrong ? 2 : 3},
+                {.base_offset = offset});
+      },
+      "b2 stores a state of group cooks for orders-0 from the leader of epoch 2");
+}
+
 }  // namespace
 }  // namespace faultline::why

@@ -156,5 +156,17 @@ TEST(CulpritInReplicas, is_a_controller_that_answers_before_its_decision_is_comm
       "b3 confirms a block of producer ids to b2 before");
 }
 
+TEST(CulpritInReplicas, is_a_leader_that_takes_a_record_back_before_its_lock_expires) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, ShareBegan{"cooks", "orders", 0, 0, 5, 4000});
+        run.add(1, ShareTaken{"cooks", "orders", 0, 0, 1, "m", 1});
+        run.wait(is_wrong ? 0 : 3);
+        run.add(1, ShareEnded{"cooks", "orders", 0, 0, 1, "m", "available", "timeout"});
+      },
+      "b1 takes offset 0 of orders-0 back after 1000 ms");
+}
+
 }  // namespace
 }  // namespace faultline::why
