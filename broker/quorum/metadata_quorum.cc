@@ -449,6 +449,9 @@ Task<Result<void>> MetadataQuorum::write(std::vector<metadata::MetadataRecord> r
   if (records.empty()) co_return Result<void>{};
   const LeaderEpoch epoch = state_.stored.epoch;
   const Offset expected = log_.log_end_offset();
+  // If an earlier writer was cancelled while it waited, the caller has decided without its records.
+  if (applied_ < expected)
+    co_return fail(ErrorCode::kClosed, "an earlier change is not committed yet");
   wire::BatchOptions options;
   options.leader_epoch = epoch;
   wire::BatchBuilder builder(options);
