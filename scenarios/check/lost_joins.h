@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// LostJoins: the members whose JoinGroup request was lost when its coordinator lost power. Nothing
-// closes their connection, so their clients wait for max.poll.interval.ms and a little more before
-// they ask again, as in Kafka. The loss of any broker that has coordinated groups counts, because a
-// client may still have been waiting for the previous coordinator of its group.
+// LostJoins: the members whose JoinGroup request was lost when its coordinator lost power, or was
+// killed behind a partition. Nothing closes their connection, so their clients wait for
+// max.poll.interval.ms and a little more before they ask again, as in Kafka. The loss of any broker
+// that has coordinated groups counts, because a client may still have been waiting for the previous
+// coordinator of its group.
 #pragma once
 
 #include <algorithm>
@@ -31,9 +32,14 @@ class LostJoins {
   void on(const Moment&, const history::PartitionDecided& event) {
     if (event.topic == kOffsetsTopic) coordinators_.insert(event.leader);
   }
+  void on(const Moment&, const history::FaultInjected& event) {
+    if (event.what == "partition") partitions_.insert(event.fault);
+  }
+  void on(const Moment&, const history::FaultHealed& event) { partitions_.erase(event.fault); }
   void on(const Moment& moment, const history::NodeCrashed& event) {
     std::erase_if(joins_, [&](const auto& join) { return join.first.first == moment.header.node; });
-    if (event.how == "power_loss" && coordinators_.contains(moment.header.node))
+    const bool is_silent = event.how == "power_loss" || !partitions_.empty();
+    if (is_silent && coordinators_.contains(moment.header.node))
       for (auto& [reader, join] : joins_) join.is_lost = true;
   }
 
@@ -62,6 +68,7 @@ class LostJoins {
 
   const int64_t patience_ns_;
   std::set<int32_t> coordinators_;  // brokers that have led a partition of the offsets topic
+  std::set<uint32_t> partitions_;   // faults that last
   std::map<Reader, Join> joins_;    // without an assignment yet
 };
 
