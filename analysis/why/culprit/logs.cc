@@ -62,15 +62,19 @@ class LogsDetective : public Detective {
 
   void on_event() {
     const auto stopped = events_.as<server::BrokerStopped>(index_);
-    if (stopped && !stopped->is_clean && is_calm() && !cluster_.has_bad_disk(node()) &&
-        failure_.finding.rule == "brokers-stay-up")
+    if (stopped && !stopped->is_clean && !is_full(stopped->reason) && is_calm() &&
+        !cluster_.has_bad_disk(node()) && failure_.finding.rule == "brokers-stay-up")
       suspect("exits by itself: " + stopped->reason);
     const auto failed = events_.as<server::LogDirFailed>(index_);
-    if (failed && !cluster_.has_bad_disk(node()) && !cluster_.has_lost(kMetadataTopic))
+    if (failed && !is_full(failed->reason) && !cluster_.has_bad_disk(node()) &&
+        !cluster_.has_lost(kMetadataTopic))
       suspect("gives up its log directory, although its disk has had no error: " + failed->reason);
   }
 
  private:
+  // A disk also fills up without any fault.
+  static bool is_full(const std::string& reason) { return reason.contains("no space left"); }
+
   std::set<int32_t> unplugged_;  // nodes that have lost power
 };
 
