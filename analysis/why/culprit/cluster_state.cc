@@ -82,7 +82,7 @@ void ClusterState::learn_from(const wire::FetchResponse& response, int32_t follo
     for (const auto& answer : of_topic.partitions) {
       const TopicPartition id{topic(of_topic.topic, of_topic.topic_id), answer.partition_index};
       if (id.topic == kMetadataTopic && answer.records)
-        (void)wire::fold_records(*answer.records, learn_topic);
+        std::ignore = wire::fold_records(*answer.records, learn_topic);
       for (const wire::BatchView& batch : batches_in(answer.records))
         fetched_[{follower, id}][{batch.base_offset(), batch.crc()}] = batch.leader_epoch();
     }

@@ -23,10 +23,11 @@ LogContents::LogContents(const Traffic& traffic) {
     if (response == nullptr) continue;
     for (const auto& topic : response->responses) {
       for (const auto& answer : topic.partitions) {
+        const Slice records = answer.records.value_or(Slice());
         size_t position = 0;
-        for (const wire::BatchView& batch : batches_in(answer.records)) {
+        for (const wire::BatchView& batch : batches_in(records)) {
           batches_.try_emplace({batch.base_offset(), batch.crc()},
-                               answer.records->subslice(position, batch.size()));
+                               records.subslice(position, batch.size()));
           position += batch.size();
         }
       }

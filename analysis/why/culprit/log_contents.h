@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -33,7 +34,7 @@ class LogContents {
 // Calls `visit(key, value, batch)` for each record of a coordinator that has this type and a value.
 template <class Key, class Value>
 void visit_records(const Slice& batches, const auto& visit) {
-  (void)wire::fold_records(batches, [&](const wire::StateRecord& record) -> Result<void> {
+  std::ignore = wire::fold_records(batches, [&](const wire::StateRecord& record) -> Result<void> {
     if (!record.key || !record.value) return {};
     TRY_ASSIGN(const wire::NumberedRecord type, wire::parse_number(*record.key));
     if (type.number != Key::kSpec.type) return {};

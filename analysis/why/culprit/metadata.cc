@@ -203,13 +203,16 @@ class MetadataDetective : public Detective {
       return;
     }
     metadata_.end = next->last_offset + 1;
-    (void)wire::fold_records(*bytes, [this](const wire::StateRecord& record) -> Result<void> {
-      TRY_ASSIGN(const auto prefix, wire::parse_metadata_prefix(record.value.value_or(Slice())));
-      metadata_.apply_one_of<wire::TopicRecord, wire::PartitionRecord, wire::PartitionChangeRecord,
-                             wire::ClearElrRecord, wire::RegisterBrokerRecord,
-                             wire::BrokerRegistrationChangeRecord>(prefix);
-      return {};
-    });
+    std::ignore =
+        wire::fold_records(*bytes, [this](const wire::StateRecord& record) -> Result<void> {
+          TRY_ASSIGN(const auto prefix,
+                     wire::parse_metadata_prefix(record.value.value_or(Slice())));
+          metadata_.apply_one_of<wire::TopicRecord, wire::PartitionRecord,
+                                 wire::PartitionChangeRecord, wire::ClearElrRecord,
+                                 wire::RegisterBrokerRecord, wire::BrokerRegistrationChangeRecord>(
+              prefix);
+          return {};
+        });
   }
 
   bool is_comparable() const {

@@ -40,6 +40,7 @@ class MadeUpRun {
   }
   // The server takes the steps of `handle` before it answers.
   template <class Request>
+  // NOLINTNEXTLINE(readability-function-size): the parts of an exchange
   void ask_around(int32_t client, int32_t server, const Request& request,
                   const typename Request::Response& response, int version, const auto& handle) {
     const size_t exchange = traffic_.exchanges.size();
