@@ -14,8 +14,10 @@ namespace {
 
 class EligibleLeadersChecker final : public PropertyChecker {
  public:
-  explicit EligibleLeadersChecker(bool has_unclean_elections)
-      : PropertyChecker("I3"), may_pass_over_(has_unclean_elections) {}
+  EligibleLeadersChecker(bool has_unclean_elections, bool trusts_unclean_stops)
+      : PropertyChecker("I3"),
+        trusts_unclean_stops_(trusts_unclean_stops),
+        may_pass_over_(has_unclean_elections) {}
 
   void on(const Moment& moment, const history::NodeStarted&) {
     brokers_[moment.header.node].is_down = false;
@@ -43,7 +45,7 @@ class EligibleLeadersChecker final : public PropertyChecker {
     const TopicPartition id{event.topic, event.partition};
     if (broker.still_eligible.erase(id) == 0 || !broker.is_registered) return;
     count_check();
-    if (!event.was_clean)
+    if (!event.was_clean && !trusts_unclean_stops_)
       violated(
           finding_at(moment, {.partition = id}, "crashed-broker-not-eligible", "",
                      fmt::format("node {} has registered after a crash, and may still be elected "
@@ -97,6 +99,7 @@ class EligibleLeadersChecker final : public PropertyChecker {
                                    leader, member)));
   }
 
+  const bool trusts_unclean_stops_;
   bool may_pass_over_ = false;
   std::map<int32_t, Broker> brokers_;
   std::map<TopicPartition, history::PartitionDecided> partitions_;
@@ -104,8 +107,9 @@ class EligibleLeadersChecker final : public PropertyChecker {
 
 }  // namespace
 
-std::unique_ptr<Checker> make_eligible_leaders_checker(EventBus& bus, bool has_unclean_elections) {
-  return subscribed<EligibleLeadersChecker>(bus, has_unclean_elections);
+std::unique_ptr<Checker> make_eligible_leaders_checker(EventBus& bus, bool has_unclean_elections,
+                                                       bool trusts_unclean_stops) {
+  return subscribed<EligibleLeadersChecker>(bus, has_unclean_elections, trusts_unclean_stops);
 }
 
 }  // namespace faultline::check

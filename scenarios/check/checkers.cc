@@ -57,7 +57,8 @@ std::unique_ptr<Checker> make_replica_checks(EventBus& bus, const Sources& sourc
 }
 
 std::unique_ptr<Checker> make_eligible_leaders(EventBus& bus, const Sources& sources) {
-  return make_eligible_leaders_checker(bus, sources.options.has_unclean_elections);
+  return make_eligible_leaders_checker(bus, sources.options.has_unclean_elections,
+                                       sources.options.trusts_unclean_stops);
 }
 
 template <std::unique_ptr<PropertyChecker> (*kMake)(EventBus& bus, ServiceSources sources)>

@@ -20,7 +20,8 @@ std::unique_ptr<Checker> make_watermarks_checker(EventBus& bus);
 // I2: a clean election chooses a replica that is known to be complete. I6: it starts a new epoch.
 std::unique_ptr<Checker> make_partition_elections_checker(EventBus& bus);
 // I3: the controllers keep and use their list of eligible leaders as KIP-966 says.
-std::unique_ptr<Checker> make_eligible_leaders_checker(EventBus& bus, bool has_unclean_elections);
+std::unique_ptr<Checker> make_eligible_leaders_checker(EventBus& bus, bool has_unclean_elections,
+                                                       bool trusts_unclean_stops);
 // I9: a controller does not vote for a log that is behind its own.
 std::unique_ptr<Checker> make_ballots_checker(EventBus& bus);
 // Gp2: the members of a group do not change within a generation.

@@ -64,6 +64,8 @@ class CheckSuite final : public sim::EventObserver {
     bool faults_expected = true;
     // The settings permit leaders that lack committed records.
     bool has_unclean_elections = false;
+    // The scenario has turned off distrust_unclean_stops, so only the damage of that is reported.
+    bool trusts_unclean_stops = false;
     QuorumFacts quorum = {};
     AvailabilityFacts neglect = {};
     std::vector<AccountedClient> clients = {};

@@ -79,6 +79,8 @@ check::GroupPace pace_of(const Scenario& scenario) {
 check::CheckSuite::Options check_options(const Scenario& scenario, const sim::FaultPlan& plan) {
   check::CheckSuite::Options options{.faults_expected = !plan.faults.empty()};
   options.has_unclean_elections = permits_unclean_elections(scenario);
+  options.trusts_unclean_stops =
+      std::ranges::count(scenario.rules_off, "distrust_unclean_stops") > 0;
   if (!scenario.cluster.is_alone()) options.scope = check::CheckSuite::Scope::kCluster;
   options.quorum = quorum_facts(scenario, plan);
   options.cluster_nodes = static_cast<int32_t>(scenario.cluster.nodes().size());
