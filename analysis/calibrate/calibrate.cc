@@ -93,12 +93,15 @@ Result<std::vector<double>> busy_ns(const Side& side, const CpuCosts& costs,
   return busy;
 }
 
-// Combines the measurements of a load that was run several times.
+// Combines the measurements of a load that was run several times. A busy machine may complete no
+// operation in one of them. Returns 0 if it has completed none at all.
 double cost_of(const Side& side, const std::string& load, std::span<const Load> all,
                std::span<const Outcome> outcomes) {
   std::vector<double> costs;
   for (size_t i = 0; i < all.size(); ++i)
-    if (all[i].name == load) costs.push_back(side.measured(outcomes[i]));
+    if (all[i].name == load && side.measured(outcomes[i]) > 0)
+      costs.push_back(side.measured(outcomes[i]));
+  if (costs.empty()) return 0;
   std::ranges::sort(costs);
   return costs[side.takes_median ? costs.size() / 2 : 0];
 }

@@ -155,8 +155,10 @@ TEST(FitProfile, a_simulated_broker_gives_back_the_profile_under_which_it_ran) {
   truth.write = spread(40'000);
   truth.fsync = spread(1'500'000);
   const std::vector<Load> loads = calibration_loads(seconds(6));
-  const auto outcomes = play_simulated(truth, loads, 7);
+  auto outcomes = play_simulated(truth, loads, 7);
   ASSERT_TRUE(outcomes.has_value()) << outcomes.error().to_string();
+  const auto stalled = std::ranges::find(loads, "busy: large fetches", &Load::name);
+  (*outcomes)[static_cast<size_t>(stalled - loads.begin())] = {};  // one of its three rounds
   const auto fitted = fit_profile(loads, *outcomes, 1, [](const std::string&) {});
   ASSERT_TRUE(fitted.has_value()) << fitted.error().to_string();
   const auto near = [](int64_t found, int64_t wanted, int64_t percent, const char* what) {
