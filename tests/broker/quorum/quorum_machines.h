@@ -48,6 +48,18 @@ class QuorumMachines {
     return std::move(*result);
   }
 
+  // Runs a task until the condition holds, and cancels it.
+  template <class T>
+  void cancel_when(Task<T> task, const std::function<bool()>& condition) {
+    std::optional<T> result;
+    Scope scope(executor_);
+    scope.spawn(run(std::move(task), &result));
+    EXPECT_TRUE(wait_for(condition));
+    EXPECT_FALSE(result.has_value());
+    scope.cancel();
+    EXPECT_TRUE(wait_for([&result] { return result.has_value(); }));
+  }
+
   // Runs several tasks in parallel. Calls `meanwhile` repeatedly after they have started.
   template <class T>
   std::vector<T> await_all(std::vector<Task<T>> tasks, const std::function<void()>& meanwhile) {

@@ -54,6 +54,23 @@ class Machines : public ::testing::Test {
   QuorumMachines machines{3};
 };
 
+TEST_F(Machines, reject_a_decision_while_the_records_of_a_cancelled_one_wait_for_their_commit) {
+  for (int id = 1; id <= 3; ++id) machines.start(id);
+  write(1, 1);
+  const int leader = machines.active();
+  const int follower = leader % 3 + 1;
+  for (const int id : {follower, follower % 3 + 1}) machines.kill(id);
+  const Offset end = machines.log(leader).log_end_offset();
+  machines.cancel_when(machines.metadata(leader).write(topic(2)),
+                       [&] { return machines.log(leader).log_end_offset() > end; });
+  const Offset with_cancelled = machines.log(leader).log_end_offset();
+  ASSERT_EQ(machines.active(), leader);
+  EXPECT_FALSE(machines.await(machines.metadata(leader).write(topic(3))));
+  EXPECT_EQ(machines.log(leader).log_end_offset(), with_cancelled);
+  machines.start(follower);
+  write(4, 4);
+}
+
 class Snapshots : public Machines {
  protected:
   Snapshots() {
