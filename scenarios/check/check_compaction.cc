@@ -88,8 +88,14 @@ class CompactionChecker final : public PropertyChecker {
   }
 
   void on(const Moment&, const history::LogTransaction& event) {
-    if (keyed_.empty() || event.state != history::LogTransaction::kCommitted) return;
-    committed_[{event.topic, event.partition}][event.end_offset] = event.first_offset;
+    if (keyed_.empty()) return;
+    const TopicPartition id{event.topic, event.partition};
+    transactional_.insert(id);
+    if (event.state == history::LogTransaction::kCommitted)
+      committed_[id][event.end_offset] = event.first_offset;
+  }
+  void on(const Moment&, const RecordsLost& lost) {
+    has_lost_transactions_ |= lost.partition.topic == "__transaction_state";
   }
 
   void on(const Moment&, const history::FaultInjected& event) {
@@ -112,6 +118,7 @@ class CompactionChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const ByReader<history::ReadThrough>& by_reader) {
     const auto& [log, reader, event] = by_reader;
+    if (is_in_doubt(log)) return;
     const std::map<uint64_t, Met>& read = readers_[{&log, reader.number}].met;
     // Only the log of a lone broker reports its start.
     const Offset start = std::max(log.start_offset(), event.start_offset);
@@ -142,6 +149,7 @@ class CompactionChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const HistoriesClosed&) {
     for (const Missed& missed : missed_) {
+      if (is_in_doubt(*missed.deletion.log)) continue;
       // A newer record may have superseded the deletion before the reader got there.
       const Acked& newest = newest_[missed.deletion.log][missed.key];
       const Met& met = readers_[missed.reader].met[missed.key];
@@ -200,6 +208,12 @@ class CompactionChecker final : public PropertyChecker {
     return {moment.header.node, moment.header.entity};
   }
 
+  // Once its coordinator has lost records, a transaction may end otherwise in a partition than its
+  // producer was told.
+  bool is_in_doubt(const PartitionHistory& log) const {
+    return has_lost_transactions_ && transactional_.contains(log.name());
+  }
+
   // The partition ends at `end` now. A transaction whose marker was lost may never be committed.
   void forget_from(const PartitionHistory& log, Offset end) {
     const auto keys = newest_.find(&log);
@@ -251,6 +265,8 @@ class CompactionChecker final : public PropertyChecker {
   std::set<uint64_t> uncommitted_;  // digests of records without a request to commit
   std::map<ReaderKey, Reader> readers_;
   std::vector<Missed> missed_;
+  std::set<TopicPartition> transactional_;
+  bool has_lost_transactions_ = false;
   bool has_wrong_clocks_ = false;
 };
 

@@ -32,17 +32,22 @@ class RecoveryChecker final : public PropertyChecker {
     if (!tail_of(moment).is_replaced) tail_of(moment).leaders_end = kNoOffset;
   }
   void on(const Moment& moment, const history::LeaderEnded&) { step_down(tail_of(moment)); }
+  // Controllers do not report the end of their leadership in any other way.
+  void on(const Moment& moment, const history::ControllerState& event) {
+    if (event.role != "leader")
+      step_down(tails_[history::partition_entity("__cluster_metadata", 0)][moment.header.node]);
+  }
   void on(const Moment& moment, const history::WatermarkMoved& event) {
     tail_of(moment).committed = event.offset;
   }
   void on(const Moment& moment, const history::LeaderBegan& event) {
     for (auto& [node, tail] : tails_[moment.header.entity]) {
-      if (node == moment.header.node || crashed_.contains(node)) continue;
-      tail.leaders_end = std::min(tail.leaders_end, event.end_offset);
+      if (node == moment.header.node) continue;
+      Offset& end = crashed_.contains(node) ? tail.missed_end : tail.leaders_end;
+      end = std::min(end, event.end_offset);
       tail.is_replaced = tail.leads;
     }
-    // Controllers do not report the end of their leadership.
-    tail_of(moment).leads = !event.topic.starts_with("__cluster");
+    tail_of(moment).leads = true;
     tail_of(moment).is_replaced = false;
   }
   void on(const Moment& moment, const history::NodeCrashed&) {
@@ -62,6 +67,8 @@ class RecoveryChecker final : public PropertyChecker {
     check_scanned(moment, log, event);
     check_end(moment, log, event);
     check_flushed(moment, log, event);
+    Tail& tail = tail_of(moment);
+    tail.leaders_end = std::min(tail.leaders_end, std::exchange(tail.missed_end, kNoOffset));
     if (event.start_offset > log.start_offset() && log.causes().damaged_from >= event.start_offset)
       report(moment, log.subject(log.start_offset(), event.start_offset), "log-head-kept",
              fmt::format("the log still starts at offset {}", log.start_offset()),
@@ -110,8 +117,9 @@ class RecoveryChecker final : public PropertyChecker {
     Offset committed = 0;
     // Where the log of a new leader ended, if this replica has appended nothing since.
     Offset leaders_end = kNoOffset;
-    bool leads = false;        // as far as its node knows
-    bool is_replaced = false;  // although it leads
+    Offset missed_end = kNoOffset;  // the same, for leaders that began while its node was down
+    bool leads = false;             // as far as its node knows
+    bool is_replaced = false;       // although it leads
   };
   static void step_down(Tail& tail) { tail.leads = tail.is_replaced = false; }
   Tail& tail_of(const Moment& moment) { return tails_[moment.header.entity][moment.header.node]; }

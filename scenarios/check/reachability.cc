@@ -107,6 +107,8 @@ int64_t Reachability::unanswered_until(int32_t client, int32_t node) const {
   return begun_ns + kUnnoticedNs;
 }
 
+int64_t Reachability::dead_connection_ns() const { return unnoticed_ns_ > 0 ? kUnnoticedNs : 0; }
+
 int64_t Reachability::since(std::vector<int32_t> nodes, End end) const {
   if (controllers_.empty()) return INT64_MAX;
   std::vector<int64_t> followed;

@@ -46,6 +46,8 @@ class Reachability {
   int64_t unanswered_until(int32_t client, int32_t node) const;
   // Returns until when any node may wait on a connection that is dead without its knowledge.
   int64_t unnoticed_until() const { return unnoticed_ns_; }
+  // Returns how long a request on such a connection takes to fail; 0 if there has been none.
+  int64_t dead_connection_ns() const;
 
  private:
   // A machine, or the link between two.

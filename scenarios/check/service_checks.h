@@ -37,7 +37,8 @@ inline int64_t waits_for_leaders_until(const Reachability& reach, int32_t client
   int64_t until_ns = 0;
   for (const auto& [epoch, leader] : partition.leaders)
     until_ns = std::max(until_ns, reach.unanswered_until(client, leader));
-  return until_ns;
+  // It asks any broker for the next leader, perhaps on an idle connection that died long ago.
+  return partition.leaders.size() > 1 ? until_ns + reach.dead_connection_ns() : until_ns;
 }
 
 // Each send is acked in time if the leader and all in-sync replicas work.
