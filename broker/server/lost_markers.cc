@@ -69,6 +69,7 @@ std::vector<LostMarkers::Found> LostMarkers::find() const {
     for (const auto& [producer, entry] : producers.entries)
       if (may_be_lost(*partition, entry, now_ms, timeout_ms_max))
         found.push_back({{partition->id, {producer, entry.epoch}, entry.last_timestamp_ms},
+                         *entry.open_transaction,
                          entry.coordinator_epoch});
   }
   return found;
@@ -108,12 +109,21 @@ Task<bool> LostMarkers::ask(int32_t coordinator, std::set<int32_t> partitions,
 
 Task<void> LostMarkers::end(Found found, transactions::Producer by, bool is_commit) {
   const TopicPartition& id = found.open.partition;
+  // While the coordinators were asked, the marker may have come, and the next transaction begun.
+  const auto is_same = [&](const Found& each) {
+    return each.open.partition == id && each.first_offset == found.first_offset;
+  };
+  if (std::ranges::none_of(find(), is_same)) co_return;
   wire::WriteTxnMarkersRequest request;
   request.markers.push_back({by.id,
                              by.epoch,
                              is_commit,
                              {{id.topic, {id.partition}}},
                              std::max(found.coordinator_epoch, 0)});
+  // KIP-1228: the log rejects such a marker if a transaction of its own epoch is open by then.
+  constexpr int8_t kWithNewEpochs = 2;
+  if (by.epoch > found.open.producer.epoch)
+    request.markers.back().transaction_version = kWithNewEpochs;
   const RequestInfo nobody;
   const wire::WriteTxnMarkersResponse response =
       co_await handle_write_txn_markers(broker_, nobody, std::move(request));

@@ -26,6 +26,7 @@ class LostMarkers {
  private:
   struct Found {
     transactions::OpenTransaction open;
+    Offset first_offset = -1;
     int32_t coordinator_epoch = -1;
   };
   using Known = std::map<ProducerId, transactions::Transaction>;
