@@ -184,6 +184,7 @@ Task<Result<NextStep>> Membership::join() {
   if (version < 0)
     co_return refused("JoinGroup", KafkaError::kUnsupportedVersion, NextStep::kGiveUp);
   const wire::JoinGroupRequest request = join_request();
+  if (group_.instance_id && !reader_.assignment().empty()) claimed_ = reader_.assignment();
   Result<wire::JoinGroupResponse> response = co_await (*connection)->call(request, version);
   if (!response && response.error().code == ErrorCode::kCancelled)
     co_return std::unexpected(response.error());
@@ -322,6 +323,10 @@ void Membership::take_over(const Slice& bytes) {
     give_up(revoked, "revoked");
     core_.request_join();
   }
+  // A static member that has lost its partitions meanwhile returns without a rebalance. The group
+  // still waits for it to hand them over.
+  for (const TopicPartition& each : std::exchange(claimed_, {}))
+    if (std::ranges::find(assigned, each) == assigned.end()) core_.request_join();
   assigned_generation_ = core_.identity().generation;
   last_assigned_ = assigned;
   next_commit_ = env_.clock.now() + group_.auto_commit_interval;

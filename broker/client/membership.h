@@ -150,7 +150,8 @@ class Membership {
   std::vector<std::string> topics_;
   MemberCore core_;
   std::vector<TopicPartition> last_assigned_;  // the sticky assignor needs them after revocation
-  int32_t assigned_generation_ = -1;           // the generation that assigned them
+  std::vector<TopicPartition> claimed_;  // by a static member, in joins since its last assignment
+  int32_t assigned_generation_ = -1;     // the generation that assigned them
   // The number of partitions of each topic when this member computed the assignment. Empty if
   // another member leads.
   std::map<std::string, int32_t> planned_;
