@@ -48,7 +48,13 @@ class SkippingChecker final : public PropertyChecker {
   }
   void on(const Moment& moment, const history::PositionReset& event) {
     const auto group = group_of_.find(reader_of(moment));
-    if (group == group_of_.end() || event.reason == "committed offset") return;
+    if (group == group_of_.end()) return;
+    // It may drop records that it reads for the second time, or that have replaced lost ones.
+    const auto committed = committed_.find({group->second, partition_of(event)});
+    if (committed != committed_.end() && committed->second.reader == reader_of(moment) &&
+        event.offset < committed->second.offset)
+      committed_.erase(committed);
+    if (event.reason == "committed offset") return;
     Offset& end = read_end_[{group->second, partition_of(event)}];
     end = std::max(end, event.offset);  // such a skip is reported, so it is no error
   }

@@ -45,9 +45,10 @@ void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
   Offset& stable = stable_[partition];
   stable = std::max(stable, event.last_stable_offset);
   if (event.last_stable_offset > event.high_watermark)
-    stability_.violated(finding_at(
-        moment, {.partition = partition}, "stable-offset-in-high-watermark",
-        fmt::format("at most {}", event.high_watermark), std::to_string(event.last_stable_offset)));
+    stability_.violated(
+        finding_at(moment, {.partition = partition}, "stable-offset-in-high-watermark",
+                   fmt::format("at most the high watermark, {}", event.high_watermark),
+                   fmt::format("the last stable offset is {}", event.last_stable_offset)));
   for (const LoggedTransaction& open : logs_.open_at(moment.header.node, partition)) {
     if (open.first_offset >= stable) continue;
     // Compaction may have removed its records before its marker was lost.

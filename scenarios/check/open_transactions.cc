@@ -65,6 +65,7 @@ void OpenTransactions::on(const Moment& moment, const history::LeaderBegan& even
 // A transaction that has lost its marker is open again.
 void OpenTransactions::cut(const LogKey& key, Offset end) {
   Log& log = logs_[key];
+  if (log.mark >= end) log.marked = -1;
   while (!log.ended.empty() && log.ended.back().end_offset > end) {
     log.ended.back().end_offset = -1;
     log.ended.back().outcome = {};

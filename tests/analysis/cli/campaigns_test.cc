@@ -52,9 +52,9 @@ INSTANTIATE_TEST_SUITE_P(
                     "playground", "swarm", "swarm-in-budget", "swarm-everything", "failover-storm",
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
-                    "poison-records", "queue-storm", "streams/errors-from-logs", "streams/alerts",
-                    "streams/clicks-per-page", "streams/recommendations",
-                    "streams/active-customers", "streams/work-queue"),
+                    "poison-records", "queue-storm", "vanishing-clients",
+                    "streams/errors-from-logs", "streams/alerts", "streams/clicks-per-page",
+                    "streams/recommendations", "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
       std::string name = info.param;
       std::replace(name.begin(), name.end(), '-', '_');
@@ -75,13 +75,15 @@ INSTANTIATE_TEST_SUITE_P(
 // kill during a truncation, equal retries at two leaders, and coordinators that were replaced.
 TEST(ShippedSeeds, that_once_failed_end_as_expected) {
   const std::pair<const char*, std::vector<int>> kSeeds[] = {
-      {"swarm-everything", {1028,     1081,     1084,     1085,     1216,     50537,    12250097,
-                            12250380, 12250524, 12250788, 12251019, 12251047, 12260396, 12270213,
-                            12270383, 12270446, 12270717, 12290315, 12290621, 12300291, 12300427,
-                            12400096, 12400468, 12400858, 12401046, 12501116, 12600287, 12701090}},
-      {"failover-storm", {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689,
-                          12260804, 12270056, 12270168, 12270431, 12270575, 12270587, 12270620,
-                          12280556, 12281207, 12500066, 12500200, 12500490, 12601249, 12700427}},
+      {"swarm-everything",
+       {1028,     1081,     1084,     1085,     1216,     50537,    12250097, 12250380,
+        12250524, 12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446,
+        12270717, 12290315, 12290621, 12300291, 12300427, 12400096, 12400468, 12400858,
+        12401046, 12501116, 12600287, 12701090, 12800661, 12800693}},
+      {"failover-storm",
+       {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804,
+        12270056, 12270168, 12270431, 12270575, 12270587, 12270620, 12280556, 12281207,
+        12500066, 12500200, 12500490, 12601249, 12700427, 12800578}},
       {"cluster-swarm",
        {1023, 200012, 200448, 200536, 200671, 200837, 201162, 202080, 202720, 203346, 203803,
         203807, 204407, 206194, 208953, 12250052, 12260134, 12700096}},
