@@ -12,7 +12,8 @@ faultline_library(
   faultline_culprit
   SRCS difference.cc nearest_run.cc traffic.cc
        culprit/attempts.cc culprit/awaited_clients.cc culprit/awaited_coordinators.cc culprit/awaited_partitions.cc culprit/awaited_queues.cc
-       culprit/classic_groups.cc culprit/cluster_state.cc culprit/consumer_groups.cc culprit/consumers.cc culprit/controllers.cc culprit/coordinators.cc
+       culprit/classic_groups.cc culprit/classic_members.cc culprit/cluster_state.cc culprit/consumer_groups.cc culprit/consumers.cc
+       culprit/controllers.cc culprit/coordinators.cc
        culprit/culprit.cc culprit/decisions.cc culprit/detective.cc culprit/dropped_replicas.cc culprit/fetches.cc culprit/followers.cc culprit/in_sync_sets.cc culprit/log_contents.cc
        culprit/logs.cc culprit/lookups.cc culprit/metadata.cc culprit/offsets.cc culprit/producers.cc culprit/share_groups.cc culprit/share_states.cc
        culprit/transactional_producers.cc culprit/transactions.cc culprit/votes.cc culprit/writes.cc

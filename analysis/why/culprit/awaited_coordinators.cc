@@ -3,6 +3,7 @@
 #include <map>
 
 #include "analysis/why/culprit/suspects.h"
+#include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/write_txn_markers.h"
 
 namespace faultline::why {
@@ -49,6 +50,12 @@ class EndsDetective : public Detective {
       waits_["rebalance"] = {
           this_step(fmt::format("keeps group {} in state {}", event.group, event.after.phase))};
   }
+  // The group has changed to the consumer protocol, which has no such states.
+  void on_answered(const wire::ConsumerGroupHeartbeatRequest& request,
+                   const wire::ConsumerGroupHeartbeatResponse& response) {
+    if (is_subject_group(request.group_id) && response.error_code == Error::kNone)
+      waits_.erase("rebalance");
+  }
   void on(const OffsetsLoaded& event) {
     if (is_subject_group(event.group)) waits_.erase("rebalance");
   }
@@ -81,7 +88,9 @@ class EndsDetective : public Detective {
 }  // namespace
 
 std::unique_ptr<Detective> awaited_by_coordinators(const Case& shared) {
-  return std::make_unique<Following<EndsDetective, wire::WriteTxnMarkersRequest>>(shared);
+  return std::make_unique<
+      Following<EndsDetective, wire::WriteTxnMarkersRequest, wire::ConsumerGroupHeartbeatRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

@@ -37,6 +37,9 @@ class WaitsDetective : public Detective {
   void on(const NodeCrashed&) { down_since_[node()] = index_; }
   void on(const NodeStopped&) { down_since_[node()] = index_; }
 
+  void on(const BrokerDecided& event) {
+    if (event.epoch != cluster_.broker(event.broker).epoch) registered_at_[event.broker] = index_;
+  }
   void on(const PartitionDecided& event) {
     Partition& partition = partitions_[id_of(event)];
     if (event.partition_epoch == 0) partition.copies = {event.in_sync.begin(), event.in_sync.end()};
@@ -79,8 +82,10 @@ class WaitsDetective : public Detective {
     std::set<int32_t> copies;             // nodes
   };
 
+  // The controllers may still take the previous process for active.
   bool is_active(int32_t node) const {
-    return cluster_.broker(node).state == BrokerDecided::kActive;
+    return cluster_.broker(node).state == BrokerDecided::kActive &&
+           registered_at_.at(node) >= cluster_.up_since(node).value_or(0);
   }
   // Returns the event since which the replica has had this offset, if it has it.
   std::optional<uint64_t> has_since(int32_t node, const PartitionDecided& decided,
@@ -120,6 +125,8 @@ class WaitsDetective : public Detective {
       return owed(
           down_since_.contains(decided.leader) ? down_since_.at(decided.leader) : 0, "controllers",
           fmt::format("do not fence {}, which is down and leads {}", name(decided.leader), id));
+    if (!is_active(decided.leader))
+      if (std::optional<Decision> step = fenced_in_vain(partition)) return step;
     if (cluster_.replica(decided.leader, id_of(decided)).led_epoch < decided.epoch)
       return owed(partition.decided_at, name(decided.leader),
                   fmt::format("does not begin to lead {} in epoch {}{}", id, decided.epoch,
@@ -211,7 +218,9 @@ class WaitsDetective : public Detective {
         lacks_since && now_ns() - events_.header(*lacks_since).time_ns > kPatienceNs;
     const std::optional<uint64_t> started = cluster_.up_since(follower);
     const std::optional<uint64_t> healed = cluster_.healed_at({follower, decided.leader});
-    const bool is_sound = healed && started && is_active(follower);
+    // This rule is about a leader that goes on waiting, whatever keeps its follower behind.
+    const bool is_sound = healed && started && is_active(follower) &&
+                          failure_.finding.rule != "slow-replica-leaves-in-sync";
     const uint64_t since = std::max({partition.led_at, started.value_or(0), healed.value_or(0)});
     if (is_behind && is_sound && is_fetching(follower, decided) &&
         reported(follower, decided) == end)
@@ -288,6 +297,7 @@ class WaitsDetective : public Detective {
 
   Attempts attempts_;
   std::map<int32_t, uint64_t> down_since_;  // by node
+  std::map<int32_t, uint64_t> registered_at_;
   std::map<TopicPartition, Partition> partitions_;
   // By follower and leader: the partitions of their fetch session, and the time of its last
   // request.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Follows groups of the classic protocol: a coordinator passes subscriptions to the leader and
-// assignments to the members, and removes exactly the members that leave or fall silent.
+// Follows the coordinators of classic groups: they pass subscriptions to the leader and assignments
+// to the members, and remove exactly the members that leave or fall silent.
 #include <map>
 
 #include "analysis/why/culprit/suspects.h"
@@ -29,16 +29,6 @@ std::string partitions_in(const Slice& bytes) {
   return text.empty() ? "no partitions" : text;
 }
 
-std::set<TopicPartition> owned_in(const wire::JoinGroupRequest& request) {
-  std::set<TopicPartition> owned;
-  for (const auto& each : request.protocols)
-    if (const auto subscription =
-            wire::decode_coordinator_value<wire::ConsumerProtocolSubscription>(each.metadata))
-      for (const auto& topic : subscription->owned_partitions)
-        for (const int32_t partition : topic.partitions) owned.insert({topic.topic, partition});
-  return owned;
-}
-
 class ClassicGroupsDetective : public Detective {
  public:
   using Detective::Detective;
@@ -53,7 +43,7 @@ class ClassicGroupsDetective : public Detective {
     if (request.member_id.empty()) return;
     Member& member = hear(group, request.member_id);
     member.session_ns = int64_t{request.session_timeout_ms} * 1'000'000;
-    member.owned = owned_in(request);
+    member.rebalance_ns = int64_t{request.rebalance_timeout_ms} * 1'000'000;
     member.subscriptions.clear();
     for (const auto& each : request.protocols) member.subscriptions.emplace(each.metadata.text());
   }
@@ -68,8 +58,11 @@ class ClassicGroupsDetective : public Detective {
                       "its subscription has changed",
                       name(member.node), member.generation, request.group_id));
     member.generation = response.generation_id;
+    member.admitted_by = node();
+    member.accepted_ns = now_ns();
     member.joined_with = member.subscriptions;
     if (response.members.empty()) return;
+    judge_roster(request.group_id, response);
     group.roster.clear();
     for (const auto& each : response.members) {
       group.roster.push_back(each.member_id);
@@ -116,6 +109,10 @@ class ClassicGroupsDetective : public Detective {
   void on_answered(const wire::HeartbeatRequest& request, const wire::HeartbeatResponse& response) {
     Group& group = groups_[request.group_id];
     const Coordinator& coordinator = group.coordinators[node()];
+    // While it loads, a coordinator accepts any heartbeat.
+    if (response.error_code == Error::kRebalanceInProgress ||
+        (response.error_code == Error::kNone && coordinator.changed_at > 0))
+      group.members[request.member_id].accepted_ns = now_ns();
     if (response.error_code != Error::kNone || !is_judged(group)) return;
     group.last_heartbeat = {node(), now_ns()};
     if (coordinator.changed_at == 0 || coordinator.changed_at >= exchange().received_before) return;
@@ -137,58 +134,10 @@ class ClassicGroupsDetective : public Detective {
     judge_commit(request, response);
   }
 
-  void on_delivered(const wire::HeartbeatRequest& request,
-                    const wire::HeartbeatResponse& response) {
-    if (response.error_code == Error::kUnknownMemberId ||
-        response.error_code == Error::kIllegalGeneration)
-      dismissed_[request.member_id] = {request.generation_id, now_ns()};
-  }
-  void on_sent(const wire::JoinGroupRequest& request) {
-    dismissed_.erase(request.member_id);
-    revoked_.erase(request.member_id);
-    const std::set<TopicPartition> owned = owned_in(request);
-    for (const TopicPartition& each : read_[request.member_id])
-      if (!owned.contains(each))
-        suspect(
-            fmt::format("joins group {} again without claiming {}, although it goes on reading it",
-                        request.group_id, each.to_string()));
-  }
-  void on(const history::GroupAssigned& event) {
-    std::set<TopicPartition>& read = read_[event.member] = {};
-    for (const history::GroupPartition& each : event.partitions) read.insert(id_of(each));
-  }
-  void on(const history::GroupRevoked& event) {
-    for (const history::GroupPartition& each : event.partitions)
-      read_[event.member].erase(id_of(each));
-    if (event.reason == "revoked" && is_subject_group(event.group) &&
-        is_judged(groups_[event.group]))
-      revoked_[event.member] = this_step();
-    else
-      revoked_.erase(event.member);
-  }
-  // KIP-429: a partition moves in two generations, and has no owner in the first.
-  void on(const history::SharePlanned& event) {
-    for (const auto& [id, member] : groups_[event.group].members)
-      for (const history::GroupPartition& each : event.partitions)
-        if (id != event.member && member.generation == event.generation &&
-            member.owned.contains(id_of(each)) && read_[id].contains(id_of(each)) &&
-            !read_[event.member].contains(id_of(each)))
-          suspect(fmt::format(
-              "leads group {} and assigns {} to another member, although {} still owns it",
-              event.group, name_of(each), name(member.node)));
-  }
-  void on_sent(const wire::HeartbeatRequest& request) {
-    constexpr int64_t kReactionNs = 50'000'000;
-    const auto dismissed = dismissed_.find(request.member_id);
-    if (dismissed != dismissed_.end() && dismissed->second.first == request.generation_id &&
-        now_ns() - dismissed->second.second > kReactionNs)
-      suspect(fmt::format(
-          "goes on in generation {} of group {}, although its coordinator has rejected that",
-          request.generation_id, request.group_id));
-  }
-
   void on_received(const wire::LeaveGroupRequest& request) {
     groups_[request.group_id].left_at = index_;
+    for (auto& [id, member] : groups_[request.group_id].members)
+      if (member.node == exchange().client) member.accepted_ns = 0;
   }
 
   // As in Kafka, a coordinator accepts all heartbeats while it loads.
@@ -204,6 +153,7 @@ class ClassicGroupsDetective : public Detective {
     Coordinator& coordinator = group.coordinators[node()];
     const bool has_left = group.left_at >= std::exchange(coordinator.changed_at, index_);
     coordinator.state = event.after;
+    if (event.before.phase == GroupDecided::kStable) coordinator.stable_until = this_step();
     if (event.before.phase != GroupDecided::kStable || event.after.members >= event.before.members)
       return;
     if (has_left || !is_judged(group) || group.has_static_members ||
@@ -220,14 +170,6 @@ class ClassicGroupsDetective : public Detective {
   }
 
   std::optional<Decision> awaited() override {
-    for (const auto& [id, revoked] : revoked_)
-      for (auto& [group_id, group] : groups_)
-        if (group.members.contains(id) && now_ns() - group.members[id].heard.time_ns < kPatienceNs)
-          if (auto step =
-                  owed(revoked, revoked.who,
-                       fmt::format("has given up partitions of group {}, and does not join again",
-                                   group_id)))
-            return step;
     for (auto& [id, group] : groups_) {
       const auto [server, answered_ns] = group.last_heartbeat;
       if (!is_subject_group(id) || !is_judged(group) || server < 0 ||
@@ -256,8 +198,10 @@ class ClassicGroupsDetective : public Detective {
     int32_t heard_by = -1;
     Decision heard;
     int64_t session_ns = 0;
+    int64_t rebalance_ns = 0;
+    int64_t accepted_ns = 0;  // when its coordinator last took it for a member
     int32_t generation = -1;
-    std::set<TopicPartition> owned;       // according to its last request
+    int32_t admitted_by = -1;             // to that generation
     std::set<std::string> subscriptions;  // of its last request, one for each protocol
     std::set<std::string> joined_with;    // in its generation
   };
@@ -265,6 +209,7 @@ class ClassicGroupsDetective : public Detective {
     GroupDecided::State state{};
     uint64_t changed_at = 0;  // 0: not since it was loaded
     uint64_t loaded_at = 0;
+    Decision stable_until{};
   };
   struct Group {
     std::map<std::string, Member> members;
@@ -279,6 +224,24 @@ class ClassicGroupsDetective : public Detective {
 
   bool is_judged(const Group& group) const {
     return !group.is_mixed && !cluster_.has_lost(kOffsetsTopic);
+  }
+  // A rebalance waits for each member until its session or the rebalance timeout ends.
+  void judge_roster(const std::string& id, const wire::JoinGroupResponse& response) {
+    Group& group = groups_[id];
+    const Coordinator& coordinator = group.coordinators[node()];
+    if (group.has_static_members || coordinator.stable_until.index == 0) return;
+    for (const std::string& each : group.roster) {
+      const Member& member = group.members[each];
+      const auto is_it = [&](const auto& listed) { return listed.member_id == each; };
+      if (std::ranges::none_of(response.members, is_it) && member.admitted_by == node() &&
+          member.generation + 1 == response.generation_id && member.accepted_ns > 0 &&
+          now_ns() - member.accepted_ns < member.session_ns / 2 &&
+          now_ns() - coordinator.stable_until.time_ns < member.rebalance_ns / 2)
+        suspect(wrong_step(coordinator.changed_at, name(),
+                           fmt::format("ends the rebalance of group {} without {}, although "
+                                       "neither its session nor the rebalance has timed out",
+                                       id, name(member.node))));
+    }
   }
   void judge_commit(const auto& request, const auto& response) {
     Group& group = groups_[request.group_id];
@@ -304,9 +267,6 @@ class ClassicGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
-  std::map<std::string, std::set<TopicPartition>> read_;  // by member
-  std::map<std::string, Decision> revoked_;               // by member, since it has joined last
-  std::map<std::string, std::pair<int32_t, int64_t>> dismissed_;  // generation and time, by member
 };
 
 }  // namespace

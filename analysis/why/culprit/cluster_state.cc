@@ -133,8 +133,8 @@ std::optional<uint64_t> ClusterState::healed_at(const std::vector<int32_t>& node
     return nodes.empty() || node < 0 || std::ranges::count(nodes, node) > 0;
   };
   for (const auto& [fault, node] : faults_)
-    if (counts(node)) return std::nullopt;
-  uint64_t last = 0;
+    if (counts(node) || (nodes.size() > 1 && splits_.contains(fault))) return std::nullopt;
+  uint64_t last = nodes.size() > 1 ? rejoined_at_ : 0;
   for (const auto& [node, index] : healed_at_)
     if (counts(node)) last = std::max(last, index);
   return last;
@@ -142,6 +142,7 @@ std::optional<uint64_t> ClusterState::healed_at(const std::vector<int32_t>& node
 
 void ClusterState::on(const history::FaultInjected& event) {
   faults_[event.fault] = node_;
+  if (event.what == "partition") splits_.insert(event.fault);
   constexpr std::string_view kHarmful[] = {"disk_full", "disk_death", "disk_replaced", "read_only",
                                            "lost_write"};
   if (event.what.ends_with("_error") || std::ranges::count(kHarmful, event.what) > 0)
@@ -151,6 +152,7 @@ void ClusterState::on(const history::FaultInjected& event) {
 void ClusterState::on(const history::FaultHealed& event) {
   const auto fault = faults_.extract(event.fault);
   healed_at_[fault ? fault.mapped() : node_] = index_;
+  if (splits_.erase(event.fault) > 0) rejoined_at_ = index_;
 }
 
 Replica& ClusterState::change(const auto& event) {

@@ -87,7 +87,7 @@ class ClusterState {
   // Returns the event at which the process of the node started, or nothing if it is down.
   std::optional<uint64_t> up_since(int32_t node) const;
   // Returns the event at which the last fault of these nodes ended, or nothing while one lasts.
-  // Without nodes: of all.
+  // Without nodes: of all. Any network partition counts for two or more nodes.
   std::optional<uint64_t> healed_at(const std::vector<int32_t>& nodes = {}) const;
   // Returns whether a fault has ever damaged the node's disk or made it return an error.
   bool has_bad_disk(int32_t node) const { return bad_disks_.contains(node); }
@@ -137,6 +137,8 @@ class ClusterState {
   std::map<int32_t, LeaderEpoch> quorum_epochs_;
   std::map<uint32_t, int32_t> faults_;     // the node of each that lasts
   std::map<int32_t, uint64_t> healed_at_;  // by node
+  std::set<uint32_t> splits_;              // network partitions; their event names only one node
+  uint64_t rejoined_at_ = 0;               // the end of the last one
   std::set<int32_t> bad_disks_;
   std::map<Uuid, std::string> topics_;
   check::OpenTransactions transactions_;

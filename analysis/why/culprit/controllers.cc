@@ -37,6 +37,12 @@ class ControllersDetective : public Detective {
           wrong_step(decision_.value_or(index_), "controllers",
                      fmt::format("fence {}, although they accepted its heartbeat {} ms ago",
                                  name(event.broker), (now_ns() - broker.heard_ns) / 1'000'000)));
+    if (event.state == BrokerDecided::kStopping && broker.leaving_epoch < event.epoch &&
+        has_traffic())
+      suspect(
+          wrong_step(decision_.value_or(index_), "controllers",
+                     fmt::format("take {} for shutting down, although it has not asked for that",
+                                 name(event.broker))));
     broker.is_new = epoch >= 0 && epoch != event.epoch;
     broker.is_serving |=
         event.state == BrokerDecided::kActive && cluster_.up_since(event.broker).has_value();
@@ -64,7 +70,10 @@ class ControllersDetective : public Detective {
   void on(const LogDeleted& event) { partitions_.erase(id_of(event)); }
 
   void on_received(const wire::BrokerHeartbeatRequest& request) {
-    if (request.want_fence || request.want_shut_down) brokers_[request.broker_id].heard_by = -1;
+    Broker& broker = brokers_[request.broker_id];
+    if (request.want_fence || request.want_shut_down) broker.heard_by = -1;
+    if (request.want_shut_down)
+      broker.leaving_epoch = std::max(broker.leaving_epoch, request.broker_epoch);
   }
   void on_answered(const wire::BrokerHeartbeatRequest& request,
                    const wire::BrokerHeartbeatResponse& response) {
@@ -95,6 +104,7 @@ class ControllersDetective : public Detective {
     int64_t heard_ns = 0;
     int64_t interval_ns = 0;     // the shortest between two heartbeats
     int64_t claimed_epoch = -1;  // in which it claims to have stopped cleanly
+    int64_t leaving_epoch = -1;  // in which it has asked to shut down
   };
 
   bool is_in(std::string_view state, int32_t broker) const {

@@ -158,6 +158,12 @@ class InSyncDetective : public Detective {
     if (open == open_.end() ||
         open->second.partition_epoch != cluster_.decided(id_of(event)).partition_epoch)
       return;
+    const std::vector<int32_t>& accepted = cluster_.decided(id_of(event)).in_sync;
+    if (std::ssize(accepted) < event.min_in_sync)
+      suspect(
+          fmt::format("commits up to offset {} of {}, although the controllers have accepted "
+                      "only {} as in sync; min.insync.replicas is {}",
+                      event.offset - 1, name_of(event), names(accepted), event.min_in_sync));
     for (const int32_t member : members_of(open->second))
       if (!contains(event.in_sync, member))
         suspect(fmt::format(

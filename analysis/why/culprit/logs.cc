@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Finds a log that loses records or fails, although its machine has given it no reason.
+// Finds a log that loses records or fails, although its machine has given it no reason, or that
+// claims more than it has flushed or committed.
+#include <map>
+
 #include "analysis/why/culprit/suspects.h"
 #include "broker/server/server_events.h"
+#include "sim/disk/disk_events.h"
 
 namespace faultline::why {
 namespace {
@@ -31,6 +35,11 @@ class LogsDetective : public Detective {
   }
   void on(const history::LogRecovered& event) {
     const Replica& log = cluster_.replica(node(), id_of(event));
+    Offset highest = event.start_offset;
+    for (const auto& [index, offset] : log.watermarks) highest = std::max(highest, offset);
+    if (event.high_watermark > highest && !log.watermarks.empty() && !is_alone())
+      suspect(fmt::format("recovers {} with the high watermark {}, although it had only reached {}",
+                          name_of(event), event.high_watermark, highest));
     if (event.end_offset < std::min(log.watermark(), log.end) && !unplugged_.contains(node()) &&
         !cluster_.has_bad_disk(node()))
       suspect(
@@ -60,7 +69,31 @@ class LogsDetective : public Detective {
     }
   }
 
+  // An fsync covers only the writes before it began.
+  void on(const history::LogAppended& event) {
+    if (id_of(event) == subject_.partition && event.batch.base_offset <= subject_.from &&
+        subject_.from <= event.batch.last_offset)
+      unflushed_[node()] = {.position = event.position};
+  }
+  void on(const history::LogFlushed& event) {
+    if (id_of(event) != subject_.partition || event.end_offset <= subject_.from) return;
+    const auto write = unflushed_.extract(node());
+    if (!write.empty() && synced_[{node(), write.mapped().file}] < write.mapped().number &&
+        (failure_.finding.rule == "flushed-records-kept" ||
+         failure_.finding.rule == "fsynced-record-kept"))
+      suspect(fmt::format("takes offset {} of {} for flushed, although no fsync has covered it",
+                          subject_.from, name_of(event)));
+  }
+
   void on_event() {
+    const uint64_t file = events_.header(index_).entity;
+    const auto own = unflushed_.find(node());
+    if (const auto write = events_.as<sim::DiskWritten>(index_);
+        write && own != unflushed_.end() && own->second.number == 0 &&
+        write->offset == own->second.position)
+      own->second = {write->offset, file, write->number};
+    if (const auto sync = events_.as<sim::DiskSynced>(index_))
+      synced_[{node(), file}] = std::max(synced_[{node(), file}], sync->number);
     const auto stopped = events_.as<server::BrokerStopped>(index_);
     if (stopped && !stopped->is_clean && !is_full(stopped->reason) && is_calm() &&
         !cluster_.has_bad_disk(node()) && failure_.finding.rule == "brokers-stay-up")
@@ -75,7 +108,19 @@ class LogsDetective : public Detective {
   // A disk also fills up without any fault.
   static bool is_full(const std::string& reason) { return reason.contains("no space left"); }
 
-  std::set<int32_t> unplugged_;  // nodes that have lost power
+  // A lone broker commits whatever it recovers.
+  bool is_alone() const {
+    return cluster_.replica(node(), {std::string(kMetadataTopic), 0}).end == 0;
+  }
+
+  struct Write {
+    int64_t position = 0;
+    uint64_t file = 0;
+    int64_t number = 0;  // of the change in that file; 0: not written yet
+  };
+  std::map<int32_t, Write> unflushed_;                      // of the record of the finding, by node
+  std::map<std::pair<int32_t, uint64_t>, int64_t> synced_;  // by node and file
+  std::set<int32_t> unplugged_;                             // nodes that have lost power
 };
 
 }  // namespace

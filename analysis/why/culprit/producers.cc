@@ -112,6 +112,12 @@ class ProducersDetective : public Detective {
     if (!is_new && !is_own)
       suspect(fmt::format("gives {} the producer id {}, which another producer has", client(),
                           response.producer_id));
+    const int32_t holder =
+        holders_.try_emplace({response.producer_id, response.producer_epoch}, exchange().client)
+            .first->second;
+    if (holder != exchange().client)
+      suspect(fmt::format("gives {} epoch {} of producer {}, although {} has got that epoch",
+                          client(), response.producer_epoch, response.producer_id, name(holder)));
   }
 
  private:
@@ -168,6 +174,7 @@ class ProducersDetective : public Detective {
   std::map<std::tuple<TopicPartition, ProducerId, int32_t>, std::map<int32_t, Sent>>
       sequences_;  // by epoch
   std::vector<std::pair<ProducerId, ProducerId>> blocks_;
+  std::map<std::pair<ProducerId, int32_t>, int32_t> holders_;  // nodes, by epoch
   std::map<ProducerId, std::string> owners_;  // transactional.id; empty if there is none
 };
 

@@ -70,7 +70,25 @@ class ShareStatesDetective : public Detective {
   }
 
   void on(const history::ShareBegan& event) {
-    queues_[{event.group, id_of(event)}].confirmed.clear();
+    Queue& queue = queues_[{event.group, id_of(event)}];
+    queue.confirmed.clear();
+    const auto last = std::find_if(queue.records.rbegin(), queue.records.rend(),
+                                   [this](const Record& each) { return is_committed(each); });
+    const bool is_known =
+        last != queue.records.rend() && has_read_all() && !cluster_.has_lost(kShareStateTopic);
+    queue.loads[node()] = {index_, is_known ? last->state : State()};
+  }
+  void on(const history::ShareTaken& event) {
+    const auto& [index, stored] = queues_[{event.group, id_of(event)}].loads[node()];
+    for (const wire::ShareStateBatch& each : stored.batches)
+      if (each.first_offset < event.end && event.start <= each.last_offset &&
+          event.deliveries <= each.delivery_count && each.delivery_state < kAcquired)
+        suspect(
+            wrong_step(index, name(),
+                       fmt::format("loads the state of group {} for {}, and forgets that "
+                                   "offset {} was delivered {} times",
+                                   event.group, name_of(event),
+                                   std::max(each.first_offset, event.start), each.delivery_count)));
   }
   void on(const history::ShareEnded& event) {
     if (event.reason != history::kShareConfirmed || event.state == history::ShareEnded::kAvailable)
@@ -116,9 +134,10 @@ class ShareStatesDetective : public Detective {
     State state{};
   };
   struct Queue {
-    std::vector<Record> records;                       // of all nodes
-    std::vector<std::pair<int32_t, State>> requested;  // by these leaders
-    std::map<Offset, int32_t> confirmed;               // by this leader, since the last load
+    std::vector<Record> records;                          // of all nodes
+    std::vector<std::pair<int32_t, State>> requested;     // by these leaders
+    std::map<int32_t, std::pair<uint64_t, State>> loads;  // by leader: when, and what was stored
+    std::map<Offset, int32_t> confirmed;                  // by this leader, since the last load
   };
 
   template <class Response>

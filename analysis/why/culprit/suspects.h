@@ -27,8 +27,9 @@ MakeDetective detective_of_consumers;         // what they deliver, skip and com
 MakeDetective detective_of_coordinators;      // they confirm what their logs do not have
 MakeDetective detective_of_transactions;      // what their coordinators load, decide and answer
 MakeDetective detective_of_transactional_producers;
-MakeDetective detective_of_offsets;          // that groups have committed
-MakeDetective detective_of_classic_groups;   // JoinGroup, SyncGroup and Heartbeat
+MakeDetective detective_of_offsets;         // that groups have committed
+MakeDetective detective_of_classic_groups;  // JoinGroup, SyncGroup and Heartbeat
+MakeDetective detective_of_classic_members;
 MakeDetective detective_of_consumer_groups;  // ConsumerGroupHeartbeat
 MakeDetective detective_of_share_groups;     // what leaders hand out
 MakeDetective detective_of_share_states;     // what is stored of that

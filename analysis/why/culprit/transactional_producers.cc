@@ -42,6 +42,10 @@ class TransactionalProducersDetective : public Detective {
           fmt::format("reports its transaction as aborted, although it has requested a commit, "
                       "which the coordinator of {} has stored",
                       open.id));
+    if (event.outcome == TransactionEnded::kAborted && open.doubt != Error::kNone)
+      suspect(fmt::format(
+          "reports its transaction as aborted, although its request to commit ended with {}",
+          wire::to_string(open.doubt)));
     if (event.outcome != TransactionEnded::kCommitted || !open.has_records) return;
     if (ids_[open.id].decided == open.commits_before && has_coordinators_)
       suspect(fmt::format(
@@ -53,8 +57,15 @@ class TransactionalProducersDetective : public Detective {
                     const wire::InitProducerIdResponse& response) {
     note_epoch(response);
   }
-  void on_delivered(const wire::EndTxnRequest&, const wire::EndTxnResponse& response) {
+  void on_delivered(const wire::EndTxnRequest& request, const wire::EndTxnResponse& response) {
     note_epoch(response);
+    constexpr Error kUndecided[] = {Error::kConcurrentTransactions, Error::kNotCoordinator,
+                                    Error::kCoordinatorNotAvailable, Error::kRequestTimedOut,
+                                    Error::kCoordinatorLoadInProgress};
+    const bool is_open =
+        request.committed && std::ranges::count(kUndecided, response.error_code) > 0;
+    if (Open* const open = open_at(node(), request.transactional_id))
+      open->doubt = is_open ? response.error_code : Error::kNone;
   }
   void on_sent(const wire::ProduceRequest& request) {
     for (const auto& topic : request.topic_data)
@@ -103,6 +114,7 @@ class TransactionalProducersDetective : public Detective {
     int64_t commits_before = 0;
     std::string end{};             // that its application wants; empty: none yet
     Error refusal = Error::kNone;  // of its last offsets
+    Error doubt = Error::kNone;    // the last answer to its commit, if that decides nothing
     int64_t unacked = 0;
     bool has_records = false;
     bool is_committed = false;

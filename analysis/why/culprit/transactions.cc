@@ -44,7 +44,6 @@ class TransactionsDetective : public Detective {
                       "fenced by epoch {}",
                       request.transactional_id, request.producer_epoch, epoch));
     judge_fencing(request.transactional_id, request, response.error_code);
-    constexpr int kRaisesEpoch = 5;  // KIP-890
     if (response.error_code == Error::kNone && exchange().version >= kRaisesEpoch &&
         response.producer_id == request.producer_id && response.producer_epoch < epoch &&
         response.producer_epoch <= request.producer_epoch)
@@ -57,6 +56,7 @@ class TransactionsDetective : public Detective {
       suspect(fmt::format("confirms to {} that the transaction of {} is {}, although it is {}",
                           client(), request.transactional_id, outcome(request.committed),
                           outcome(*is_commit)));
+    if (exchange().version >= kRaisesEpoch) judge_identity(request.transactional_id, response);
   }
 
   void on_answered(const wire::WriteTxnMarkersRequest&,
@@ -65,13 +65,15 @@ class TransactionsDetective : public Detective {
       for (const auto& topic : marker.topics)
         for (const auto& each : topic.partitions)
           if (each.error_code == Error::kNone)
-            suspect(missing_marker(marker.producer_id, {topic.name, each.partition_index}));
+            suspect(missing_marker(marker.producer_id, {topic.name, each.partition_index},
+                                   exchange().received_before));
   }
 
   void on_answered(const wire::InitProducerIdRequest& request,
                    const wire::InitProducerIdResponse& response) {
-    if (request.transactional_id)
-      judge_fencing(*request.transactional_id, request, response.error_code);
+    if (!request.transactional_id) return;
+    judge_fencing(*request.transactional_id, request, response.error_code);
+    judge_identity(*request.transactional_id, response);
   }
 
   void on_sent(const wire::WriteTxnMarkersRequest& request) {
@@ -103,8 +105,11 @@ class TransactionsDetective : public Detective {
 
   void on(const LogAppended& event) {
     const Replica& log = cluster_.replica(node(), id_of(event));
-    if (event.topic != kTransactionsTopic || !log.leads) return;
+    if (!log.leads) return;
     const Slice* const bytes = contents_.bytes_of(event.batch);
+    if (bytes != nullptr && event.base_sequence >= 0)
+      judge_write(event, wire::BatchView(bytes->view()));
+    if (event.topic != kTransactionsTopic) return;
     if (bytes == nullptr) {
       unread_.emplace_back(id_of(event), event.batch);
       std::erase_if(written_, [this](const auto& each) { return each.second.node == node(); });
@@ -126,12 +131,12 @@ class TransactionsDetective : public Detective {
     if ((phase.starts_with("Complete") || phase == "Empty") &&
         log.led_epoch == cluster_.decided(id_of(event)).epoch)
       suspect(begins + ", although its coordinator has it in state " + phase);
-    if (!written_.empty() && !has_commit(unread_) &&
-        !has_commit(added_[{event.producer_id, event.epoch, id_of(event)}]))
+    if (!may_be_added(event.producer_id, event.epoch, id_of(event)))
       suspect(begins + ", although its coordinator has not added that partition");
   }
 
   void on(const TransactionDecided& event) {
+    has_coordinators_ = true;
     // A replaced coordinator may report an old state.
     if (event.progress != TransactionDecided::kStored &&
         (event.phase == "Ongoing" || event.epoch >= epochs_[event.producer_id]))
@@ -146,6 +151,10 @@ class TransactionsDetective : public Detective {
       outcomes_[event.producer_id] = event.phase == "PrepareCommit";
       decisions_[{node(), event.producer_id, event.epoch}].insert(event.phase == "PrepareCommit");
     }
+    if (is_in_log && event.phase.starts_with("Prepare"))
+      prepared_at_[{node(), event.producer_id}] = index_;
+    if (event.progress == TransactionDecided::kWriting && event.phase.starts_with("Complete"))
+      judge_own_markers(event.producer_id);
     const auto wrong = wrong_loads_.find(event.producer_id);
     if (wrong == wrong_loads_.end() || !event.phase.starts_with("Complete")) return;
     const auto is_own = [&](const auto& each) {
@@ -165,7 +174,8 @@ class TransactionsDetective : public Detective {
     bool is_ongoing = false;
     std::set<TopicPartition> partitions;
   };
-  static constexpr int8_t kOngoing = 1;  // Kafka's numbers
+  static constexpr int kRaisesEpoch = 5;  // the version of EndTxn (KIP-890)
+  static constexpr int8_t kOngoing = 1;   // Kafka's numbers
   static constexpr int8_t kPrepareAbort = 3;
   static std::string_view outcome(bool is_commit) { return is_commit ? "committed" : "aborted"; }
   void judge_fencing(const std::string& id, const auto& request, Error error) {
@@ -176,6 +186,16 @@ class TransactionsDetective : public Detective {
         !cluster_.has_lost(kTransactionsTopic))
       suspect(fmt::format("fences the producer of {}, although {} is its present epoch", id,
                           known->second));
+  }
+
+  void judge_identity(const std::string& id, const auto& response) {
+    const auto stored = stored_epochs_.find({node(), response.producer_id});
+    if (response.error_code == Error::kNone && has_coordinators_ &&
+        (stored == stored_epochs_.end() || stored->second < response.producer_epoch))
+      suspect(fmt::format(
+          "confirms the {} request of {} with producer {} in epoch {}, although it "
+          "has not stored that",
+          wire::api_info(exchange().api).name, id, response.producer_id, response.producer_epoch));
   }
 
   // Until its markers are written, a transaction only gains partitions.
@@ -200,19 +220,42 @@ class TransactionsDetective : public Detective {
             value.producer_id, each.to_string()));
   }
 
+  // A write of a new epoch may arrive before the marker of the transaction before it.
+  void judge_write(const LogAppended& event, const wire::BatchView& batch) {
+    if (batch.is_transactional() && !cluster_.has_lost(kTransactionsTopic) &&
+        !may_be_added(event.producer_id, batch.producer_epoch(), id_of(event)))
+      suspect(fmt::format(
+          "appends offset {} of {} for producer {} in epoch {}, although its "
+          "coordinator has not added that partition",
+          event.batch.base_offset, name_of(event), event.producer_id, batch.producer_epoch()));
+  }
+  bool may_be_added(ProducerId producer, int32_t epoch, const TopicPartition& id) {
+    return written_.empty() || has_commit(unread_) || has_commit(added_[{producer, epoch, id}]);
+  }
+
   bool has_commit(const Batches& batches) const {
     return std::ranges::any_of(batches, [this](const auto& each) {
       return cluster_.is_committed(each.first, each.second);
     });
   }
 
-  std::string missing_marker(ProducerId producer, const TopicPartition& id) const {
+  // A coordinator writes to the partitions of its own broker without a request. If another broker
+  // has taken one over, the marker that counts is there.
+  void judge_own_markers(ProducerId producer) {
+    const auto prepared = prepared_at_.find({node(), producer});
+    if (prepared == prepared_at_.end()) return;
+    for (const auto& [key, log] : cluster_.replicas())
+      if (key.first == node() && log.leads && log.settled_at < prepared->second &&
+          log.led_epoch == cluster_.decided(key.second).epoch)
+        suspect(missing_marker(producer, key.second, prepared->second));
+  }
+
+  std::string missing_marker(ProducerId producer, const TopicPartition& id, uint64_t asked) const {
     const Replica& log = cluster_.replica(node(), id);
     const auto is_marker = [&](const StoredBatch& each) {
       return each.producer == producer && each.sequence < 0;
     };
-    const auto since =
-        std::ranges::lower_bound(log.batches, exchange().received_before, {}, &StoredBatch::index);
+    const auto since = std::ranges::lower_bound(log.batches, asked, {}, &StoredBatch::index);
     const auto marker = std::find_if(since, log.batches.end(), is_marker);
     if (marker == log.batches.end() || marker->last_offset < log.watermark()) return {};
     return fmt::format("confirms the marker at offset {} of {} before it is committed",
@@ -223,6 +266,7 @@ class TransactionsDetective : public Detective {
   std::map<std::tuple<int32_t, ProducerId, int32_t>, std::set<bool>>
       decisions_;                                                    // by node and epoch
   std::map<std::pair<int32_t, ProducerId>, int32_t> stored_epochs_;  // by node
+  std::map<std::pair<int32_t, ProducerId>, uint64_t> prepared_at_;   // by node
   std::set<std::pair<const Exchange*, std::string>> fenced_;  // requests of such transactional.ids
   std::map<std::tuple<ProducerId, int32_t, TopicPartition>, Batches> added_;  // with the epoch
   Batches unread_;  // no follower has fetched them
@@ -230,7 +274,8 @@ class TransactionsDetective : public Detective {
   std::map<ProducerId, std::string> phases_;
   std::map<ProducerId, int32_t> epochs_;
   std::map<ProducerId, Decision> wrong_loads_;
-  int32_t loaded_epoch_ = -1;  // of the records of the transaction that is being loaded
+  bool has_coordinators_ = false;  // that emit events
+  int32_t loaded_epoch_ = -1;      // of the records of the transaction that is being loaded
 };
 
 }  // namespace

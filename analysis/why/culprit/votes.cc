@@ -18,6 +18,7 @@ class VotesDetective : public Detective {
     const history::ControllerState before = std::exchange(controller.state, event);
     if (std::tie(before.role, before.epoch) != std::tie(event.role, event.epoch))
       controller.since = index_;
+    if (before.role == "leader" && event.role == "resigned") note_resignation(before.epoch);
   }
   void on(const history::VoteStored& event) {
     if (event.candidate < 0) return;
@@ -84,6 +85,7 @@ class VotesDetective : public Detective {
   void on_received(const wire::FetchRequest& request) {
     const auto* const asked = only_partition(request);
     if (asked == nullptr || id_in(request.topics[0], 0).topic != kMetadataTopic) return;
+    controllers_[node()].heard[exchange().client] = {asked->current_leader_epoch, this_step()};
     const StoredBatch* const last = log_of(node()).batch_at(asked->fetch_offset - 1);
     if (last != nullptr && last->epoch == asked->last_fetched_epoch)
       fetched_[{node(), asked->current_leader_epoch}][exchange().client].emplace(
@@ -96,6 +98,7 @@ class VotesDetective : public Detective {
   std::optional<Decision> awaited() override {
     for (const int32_t voter : voters_)
       if (std::optional<Decision> step = uncommitted(voter)) return step;
+    if (std::optional<Decision> step = repeated_resignation()) return step;
     if (!is_calm()) return std::nullopt;
     for (const int32_t voter : voters_)
       if (log_of(voter).leads) return uncopied(voter);
@@ -117,8 +120,9 @@ class VotesDetective : public Detective {
   using Asked = wire::VoteRequest::Topic::Partition;
   struct Controller {
     history::ControllerState state;
-    uint64_t since = 0;     // in this role and epoch
-    uint64_t asked_at = 0;  // for votes
+    uint64_t since = 0;                                         // in this role and epoch
+    uint64_t asked_at = 0;                                      // for votes
+    std::map<int32_t, std::pair<LeaderEpoch, Decision>> heard;  // the last fetch of each follower
     std::set<LeaderEpoch> voted_in;
     std::set<std::pair<LeaderEpoch, int32_t>> asked_by;
     std::map<std::pair<LeaderEpoch, bool>, std::set<int32_t>> granted;  // true: pre-votes
@@ -131,6 +135,33 @@ class VotesDetective : public Detective {
   }
   const Replica& log_of(int32_t node) const {
     return cluster_.replica(node, {std::string(kMetadataTopic), 0});
+  }
+
+  void note_resignation(LeaderEpoch epoch) {
+    constexpr int64_t kRecentNs = 1'000'000'000;  // half of controller.quorum.fetch.timeout.ms
+    Controller& controller = controllers_[node()];
+    const std::optional<uint64_t> healed = cluster_.healed_at({node()});
+    std::vector<int32_t> followers;
+    for (const auto& [id, fetch] : controller.heard)
+      if (voters_.contains(id) && fetch.first == epoch && healed && *healed < fetch.second.index &&
+          now_ns() - fetch.second.time_ns <= kRecentNs)
+        followers.push_back(id);
+    const size_t heard = followers.size() + 1;
+    if (heard * 2 <= voters_.size() || heard == voters_.size()) return resignations_.clear();
+    resignations_.push_back(this_step(
+        fmt::format("resigns as the leader of the controllers, although it has a majority with {}",
+                    names(followers))));
+  }
+
+  // A correct leader resigns now and then, for example to shut down.
+  std::optional<Decision> repeated_resignation() const {
+    constexpr size_t kResignationsMin = 3;
+    if (resignations_.size() < kResignationsMin ||
+        now_ns() - resignations_.back().time_ns > 2 * kPatienceNs)
+      return std::nullopt;
+    Decision step = resignations_.front();
+    step.nature = Decision::kRepeated;
+    return step;
   }
 
   // Returns the batch that the node has to commit next, if it leads.
@@ -177,7 +208,8 @@ class VotesDetective : public Detective {
   std::map<std::pair<int32_t, LeaderEpoch>, std::map<int32_t, std::map<Offset, uint64_t>>> fetched_;
   std::map<int32_t, Controller> controllers_;
   std::set<int32_t> voters_;
-  std::optional<Decision> majority_;  // since the last leader began
+  std::vector<Decision> resignations_;  // in a row, with a majority but not all voters
+  std::optional<Decision> majority_;    // since the last leader began
 };
 
 }  // namespace

@@ -18,8 +18,13 @@ class WritesDetective : public Detective {
   void on_received(const wire::ProduceRequest& request) {
     for (const auto& topic : request.topic_data)
       for (const auto& data : topic.partition_data)
-        for (const wire::BatchView& batch : batches_in(data.records))
+        for (const wire::BatchView& batch : batches_in(data.records)) {
           epochs_[batch.crc()] = batch.producer_epoch();
+          int32_t& latest = latest_epochs_[batch.producer_id()];
+          latest = std::max<int32_t>(latest, batch.producer_epoch());
+          if (batch.producer_epoch() < latest)
+            fenced_at_[{node(), id_in(topic, data.index), batch.producer_id()}] = UINT64_MAX;
+        }
   }
 
   // A correct leader appends such batches, too, once it has forgotten their producer. So only the
@@ -46,7 +51,8 @@ class WritesDetective : public Detective {
         const bool is_cut = log.rebuilt_at >= exchange().received_before;
         if (answer.error_code == Error::kNone && (request.acks == -1 || !is_cut))
           suspect(wrong_ack(write, answer.base_offset, request.acks));
-        if (answer.error_code == Error::kInvalidProducerEpoch)
+        if (answer.error_code == Error::kInvalidProducerEpoch ||
+            write.batch.producer_epoch() < latest_epochs_[write.batch.producer_id()])
           fenced_at_[{node(), id, write.batch.producer_id()}] = index_;
         if (answer.error_code != Error::kNone && steady_replica(id) != nullptr)
           suspect(wrong_rejection(write, answer.error_code));
@@ -164,7 +170,9 @@ class WritesDetective : public Detective {
     return {};
   }
 
-  std::map<std::tuple<int32_t, TopicPartition, ProducerId>, uint64_t> fenced_at_;  // by node
+  // When a node has last answered a write of an old epoch; UINT64_MAX while one is waiting.
+  std::map<std::tuple<int32_t, TopicPartition, ProducerId>, uint64_t> fenced_at_;
+  std::map<ProducerId, int32_t> latest_epochs_;
   std::map<uint32_t, int32_t> epochs_;  // of producers, by the CRC of their batches
 };
 

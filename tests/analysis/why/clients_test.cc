@@ -133,5 +133,28 @@ TEST(CulpritInClients, is_a_processor_that_commits_although_its_offsets_were_rej
       "shop commits the transaction of till, although its offsets were rejected");
 }
 
+TEST(CulpritInClients, is_a_removed_member_that_keeps_its_partitions) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, GroupAssigned{"vans", "m", 1, {"orders"}, {{"orders", 0}}});
+        if (!is_wrong) run.add(kClient, GroupRevoked{"vans", "", "lost", {{"orders", 0}}});
+        run.add(kClient, GroupJoining{"vans", "", 45'000});
+      },
+      "shop joins group vans as a new member, and does not give up orders-0");
+}
+
+TEST(CulpritInClients, is_a_producer_that_takes_an_undecided_commit_for_aborted) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, TransactionBegun{"till"});
+        run.add(kClient, TransactionEnding{"commit"});
+        run.ask(kClient, 2, wire::EndTxnRequest{"till", 7, 0, true},
+                {.error_code = is_wrong ? KafkaError::kConcurrentTransactions
+                                        : KafkaError::kInvalidTxnState});
+        run.add(kClient, TransactionEnded{"aborted"});
+      },
+      "shop reports its transaction as aborted, although its request to commit ended with");
+}
+
 }  // namespace
 }  // namespace faultline::why

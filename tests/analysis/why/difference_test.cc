@@ -14,6 +14,8 @@
 #include "analysis/why/explain.h"
 #include "analysis/why/recorded_run.h"
 #include "analysis/why/why_text.h"
+#include "scenarios/run/budget.h"
+#include "scenarios/run/knobs.h"
 #include "scenarios/schema/parse.h"
 #include "tests/support/places.h"
 
@@ -86,7 +88,7 @@ TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
   const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 2;
   for (const char* file :
        {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json", "failover-storm.json",
-        "swarm-everything.json", "work-queue.json", "queue-storm.json"}) {
+        "swarm-everything.json", "work-queue.json", "queue-storm.json", "vanishing-clients.json"}) {
     const scenarios::Scenario scenario = scenario_in(file);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
       const sim::RunFile run = record_run(scenario, {.seed = seed});
@@ -97,8 +99,10 @@ TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
       Result<Traffic> traffic = traffic_of(run);
       ASSERT_TRUE(traffic) << "a wiretap must not change the run";
       ASSERT_GT(traffic->exchanges.size(), 100u);
-      const auto culprit =
-          find_culprit(events, {made_up, {made_up}, events.size() - 1, std::move(*traffic)});
+      const bool permits_unclean = scenarios::permits_unclean_elections(
+          scenarios::with_settings(scenario, scenarios::draw_settings(scenario, seed)));
+      const auto culprit = find_culprit(
+          events, {made_up, {made_up}, events.size() - 1, std::move(*traffic), permits_unclean});
       EXPECT_FALSE(culprit) << file << " " << seed << ": " << culprit->what;
     }
   }

@@ -68,6 +68,18 @@ TEST(CulpritInRecords, is_a_leader_that_begins_a_transaction_in_a_partition_that
       "not added");
 }
 
+TEST(CulpritInRecords, is_a_coordinator_that_does_not_wait_for_a_marker_on_its_own_broker) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, TransactionDecided{"till", 7, 3, "PrepareAbort", 1000, "loaded"});
+        run.append(1, 1, -1);
+        if (!is_wrong) run.add(1, WatermarkMoved{"orders", 0, 0, 2});
+        run.add(1, TransactionDecided{"till", 7, 3, "CompleteAbort", 1000, "writing"});
+      },
+      "b1 confirms the marker at offset 1 of orders-0 before it is committed");
+}
+
 TEST(CulpritInRecords, is_a_coordinator_that_sends_the_other_marker) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
@@ -170,6 +182,18 @@ TEST(CulpritInRecords, is_a_share_coordinator_that_accepts_a_former_leader) {
                 {.base_offset = offset});
       },
       "b2 stores a state of group cooks for orders-0 from the leader of epoch 2");
+}
+
+TEST(CulpritInRecords, is_a_leader_that_forgets_the_stored_deliveries) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        store(run, "__share_group_state", wire::ShareSnapshotKey{"cooks", kOrders, 0},
+              wire::ShareSnapshotValue{.state_batches = {{0, 0, 0, 2}}});
+        run.add(1, ShareBegan{"cooks", "orders", 0, 0, 5, 30'000});
+        run.add(1, ShareTaken{"cooks", "orders", 0, 0, 1, "m", is_wrong ? int16_t{1} : int16_t{3}});
+      },
+      "b1 loads the state of group cooks for orders-0, and forgets that offset 0 was delivered 2");
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "broker/server/server_events.h"
 #include "broker/wire/messages/allocate_producer_ids.h"
 #include "broker/wire/messages/broker_heartbeat.h"
+#include "sim/disk/disk_events.h"
 #include "tests/analysis/why/right_and_wrong.h"
 
 namespace faultline::why {
@@ -166,6 +167,41 @@ TEST(CulpritInReplicas, is_a_leader_that_takes_a_record_back_before_its_lock_exp
         run.add(1, ShareEnded{"cooks", "orders", 0, 0, 1, "m", "available", "timeout"});
       },
       "b1 takes offset 0 of orders-0 back after 1000 ms");
+}
+
+TEST(CulpritInReplicas, is_a_log_that_takes_a_write_during_an_fsync_for_flushed) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.append(2, 1, 1);
+        run.add(2, sim::DiskWritten{.number = 6});
+        run.add(2, sim::DiskSynced{.number = is_wrong ? 5 : 6});
+        run.add(2, LogFlushed{"orders", 0, 2});
+      },
+      "b2 takes offset 1 of orders-0 for flushed",
+      {.subject = {.from = 1}, .rule = "fsynced-record-kept"});
+}
+
+TEST(CulpritInReplicas, is_a_log_that_recovers_a_high_watermark_that_it_never_had) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, LogAppended{"__cluster_metadata", 0, {0, 0, 1}});
+        commit_first(run);
+        run.append(1, 1, 1);
+        run.add(1, LogRecovered{"orders", 0, 0, 2, true, {}, is_wrong ? 2 : 1});
+      },
+      "b1 recovers orders-0 with the high watermark 2");
+}
+
+TEST(CulpritInReplicas, are_controllers_that_shut_a_broker_down_unasked) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(2, 1,
+                wire::BrokerHeartbeatRequest{
+                    .broker_id = 2, .broker_epoch = 10, .want_shut_down = !is_wrong},
+                {.is_fenced = true});
+        run.add(1, BrokerDecided{2, 10, "stopping"});
+      },
+      "controllers take b2 for shutting down");
 }
 
 }  // namespace

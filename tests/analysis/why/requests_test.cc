@@ -9,6 +9,8 @@
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/end_txn.h"
 #include "broker/wire/messages/fetch.h"
+#include "broker/wire/messages/heartbeat.h"
+#include "broker/wire/messages/init_producer_id.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "broker/wire/messages/offset_commit.h"
 #include "broker/wire/messages/offset_fetch.h"
@@ -238,6 +240,27 @@ TEST(CulpritInRequests, is_a_voter_that_keeps_an_old_vote) {
       "b2 stores a vote for b1 in epoch 5");
 }
 
+TEST(CulpritInRequests, of_a_wait_is_a_controller_that_keeps_resigning_with_a_majority) {
+  for (const int reigns : {2, 3}) {
+    MadeUpRun run;
+    run.pause_ns = 0;
+    for (const int32_t voter : {2, 3})
+      run.ask(1, voter, wire::VoteRequest{.topics = {{"__cluster_metadata", {{.replica_id = 1}}}}},
+              {});
+    for (int32_t epoch = 1; epoch <= reigns; ++epoch) {
+      run.add(1, ControllerState{"leader", epoch});
+      run.ask(2, 1,
+              wire::FetchRequest{.topics = {{.topic = "__cluster_metadata",
+                                             .partitions = {{.current_leader_epoch = epoch}}}}},
+              {}, 12);
+      run.add(1, ControllerState{"resigned", epoch});
+    }
+    const std::string culprit = run.culprit("sends-acked-in-time");
+    EXPECT_EQ(culprit.starts_with("b1 resigns as the leader of the controllers"), reigns == 3)
+        << culprit;
+  }
+}
+
 TEST(CulpritInRequests, is_a_coordinator_that_confirms_an_uncommitted_state) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
@@ -355,6 +378,66 @@ TEST(CulpritInRequests, of_a_wait_is_a_client_that_repeats_a_request_to_the_wron
       },
       "shop repeats its EndTxn request, which b2 rejects with NOT_COORDINATOR",
       {.rule = "coordinators-answer"});
+}
+
+TEST(CulpritInRequests, is_a_leader_that_counts_a_proposed_replica_towards_the_minimum) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1}, {2, 3}, false});
+        fetch(run, 2, {.current_leader_epoch = 0, .fetch_offset = 1}, {});
+        run.add(1, InSyncProposed{"orders", 0, {1, 2}});
+        run.ask(1, 3,
+                wire::AlterPartitionRequest{
+                    .topics = {{.topic_id = kOrders,
+                                .partitions = {{.new_isr = {1, 2}, .partition_epoch = 1}}}}},
+                {}, 2);
+        if (!is_wrong) run.add(1, PartitionDecided{"orders", 0, 1, 0, 2, {1, 2}, {}, false});
+        run.add(1, WatermarkMoved{"orders", 0, 0, 1, {1, 2}, 2});
+      },
+      "b1 commits up to offset 0 of orders-0, although the controllers have accepted only b1");
+}
+
+void init_producer(MadeUpRun& run, int32_t client, int16_t epoch) {
+  run.ask(client, 2, wire::InitProducerIdRequest{.transactional_id = "till"},
+          {.producer_id = 7, .producer_epoch = epoch});
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_gives_out_an_epoch_twice_or_unstored) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        init_producer(run, kClient, 3);
+        init_producer(run, kOtherClient, is_wrong ? 3 : 4);
+      },
+      "b2 gives van epoch 3 of producer 7, although shop has got that epoch");
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, TransactionDecided{"till", 7, 3, "Empty", 1000, "loaded"});
+        init_producer(run, kClient, is_wrong ? 4 : 3);
+      },
+      "b2 confirms the InitProducerId request of till with producer 7 in epoch 4");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_ends_a_rebalance_without_a_live_member) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const auto join = [&](int32_t client, const char* id, int32_t generation,
+                              std::vector<wire::JoinGroupResponse::Member> members) {
+          run.ask(client, 2,
+                  wire::JoinGroupRequest{.group_id = "vans",
+                                         .session_timeout_ms = 45'000,
+                                         .rebalance_timeout_ms = 60'000,
+                                         .member_id = id},
+                  {.generation_id = generation, .member_id = id, .members = std::move(members)});
+        };
+        join(kClient, "a", 1, {{"a"}, {"b"}});
+        join(kOtherClient, "b", 1, {});
+        run.add(2, GroupDecided{"vans", {"Stable", 1, 2}, {"PreparingRebalance", 1, 2}});
+        if (!is_wrong) run.wait(45);
+        run.add(2,
+                GroupDecided{"vans", {"PreparingRebalance", 1, 2}, {"CompletingRebalance", 2, 1}});
+        join(kClient, "a", 2, {{"a"}});
+      },
+      "b2 ends the rebalance of group vans without van");
 }
 
 }  // namespace
