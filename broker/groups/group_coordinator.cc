@@ -88,6 +88,9 @@ void GroupCoordinator::lead(int32_t partition, log::Log& log, LeaderEpoch epoch,
 }
 
 Task<void> GroupCoordinator::run_shard(CoordinatorShard* shard) {
+  // A large log takes a while to load, and members ask meanwhile.
+  if (env_.random.buggify(stream_id("groups.load_slowly")))
+    if (!co_await env_.timers.sleep_until(env_.clock.now() + seconds(1))) co_return;
   const Result<void> loaded = co_await shard->load(rules_.classic.load_committed_only);
   if (shard->fibers().is_cancelled()) co_return;
   if (!loaded) {
@@ -100,6 +103,10 @@ Task<void> GroupCoordinator::run_shard(CoordinatorShard* shard) {
   for (auto& [name, group] : shard->groups) {
     emit_loaded(env_.probe, name, group.offsets);
     begin_sessions(group.state, env_.clock.now());
+    if (!group.state.members.empty() && !group.state.leader) {  // see downgrade()
+      group.state.leader = group.state.members.begin()->first;
+      step_group(name, Rebalance{}, 0);
+    }
     if (group.share)
       for (const auto& [id, member] : group.share->members) begin_share_session(name, id);
     if (group.consumer)

@@ -118,6 +118,9 @@ GroupState downgrade(const Group& group, const Topics& topics, Instant now, int6
   classic.leader = classic.members.begin()->first;
   classic.last_record = record_of(classic);
   ++classic.last_record.generation;
+  // No leader has made this assignment, and it may lack partitions. Without a leader in the record,
+  // the next coordinator rebalances, even if only static members return.
+  classic.last_record.leader.reset();
   return classic;
 }
 
