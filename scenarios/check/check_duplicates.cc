@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // H3. Finds records that are stored at two offsets. Without idempotence Kafka does not rule them
 // out, so they are only noted.
+#include <algorithm>
+#include <map>
+
 #include <fmt/format.h>
 
 #include "scenarios/check/checker.h"
@@ -11,6 +14,13 @@ namespace {
 class DuplicatesChecker final : public PropertyChecker {
  public:
   DuplicatesChecker() : PropertyChecker("H3") {}
+
+  // As in Kafka, such a replica knows nothing of the producers of the deleted records.
+  void on(const Moment&, const history::LogStartMoved& event) {
+    if (event.reason != "started anew") return;
+    Offset& end = forgotten_[{event.topic, event.partition}];
+    end = std::max(end, event.start_offset);
+  }
 
   void on(const Moment& moment, const RecordClaimed& claimed) {
     const auto& [log, claim] = claimed;
@@ -28,12 +38,15 @@ class DuplicatesChecker final : public PropertyChecker {
         .observed = "there is another copy here",
         .events = {send.invoked.header.id, moment.header.id},
         .compared_with = {send.placed_at}};
-    if (send.request.is_idempotent) {
+    if (send.request.is_idempotent && send.placed_at >= forgotten_[log.name()]) {
       violated(std::move(finding));
     } else {
       note(std::move(finding));
     }
   }
+
+ private:
+  std::map<TopicPartition, Offset> forgotten_;  // below this offset, by some replica
 };
 
 }  // namespace
