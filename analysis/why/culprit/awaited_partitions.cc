@@ -44,6 +44,7 @@ class WaitsDetective : public Detective {
     Partition& partition = partitions_[id_of(event)];
     if (event.partition_epoch == 0) partition.copies = {event.in_sync.begin(), event.in_sync.end()};
     partition.decided_at = index_;
+    if (event.leader >= 0) partition.last_leader = event.leader;
     partition.proposed_at.reset();
   }
   void on(const LeaderBegan& event) { partitions_[id_of(event)].led_at = index_; }
@@ -77,6 +78,7 @@ class WaitsDetective : public Detective {
   struct Partition {
     uint64_t decided_at = 0;
     uint64_t led_at = 0;
+    int32_t last_leader = -1;
     std::optional<int64_t> min_in_sync;
     std::optional<uint64_t> proposed_at;  // a proposal without a decision
     std::set<int32_t> copies;             // nodes
@@ -113,7 +115,10 @@ class WaitsDetective : public Detective {
     if (decided.topic.empty() || partition.copies.empty()) return std::nullopt;
     const std::string id = name_of(decided);
     if (decided.leader < 0) {
-      for (const int32_t member : decided.in_sync.empty() ? decided.eligible : decided.in_sync)
+      std::vector<int32_t> candidates =
+          decided.in_sync.empty() ? decided.eligible : decided.in_sync;
+      if (candidates.empty()) candidates = {partition.last_leader};  // KIP-966
+      for (const int32_t member : candidates)
         if (const auto started = cluster_.up_since(member); started && is_active(member))
           return owed(
               std::max(partition.decided_at, *started), "controllers",

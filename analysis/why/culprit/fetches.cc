@@ -36,6 +36,8 @@ class FetchesDetective : public Detective {
                 : INT64_MAX;
         if (log != nullptr && session.contains(id))
           suspect(wrong_with({request, id, *log, session.at(id), answer}));
+        if (log != nullptr && log->is_compacted && request.isolation_level == 1)
+          judge_compacted(id, answer);
       }
     }
     if (says_nothing)
@@ -44,6 +46,8 @@ class FetchesDetective : public Detective {
         request.session_epoch > 0)
       for (const auto& [id, asked] : session) suspect(untold(id));
   }
+
+  void on(const history::LogCompacted& event) { compacted_at_[{node(), id_of(event)}] = index_; }
 
   // If such lists have been right so far, a transaction from before a recovery was lost in it.
   void on(const history::AbortedListed& event) {
@@ -171,6 +175,30 @@ class FetchesDetective : public Detective {
     return {};
   }
 
+  // Compaction removes the records of an aborted transaction, or keeps its entry in the index.
+  void judge_compacted(const TopicPartition& id, const Answer& answer) {
+    const auto compacted = compacted_at_.find({node(), id});
+    if (compacted == compacted_at_.end() || cluster_.has_bad_disk(node())) return;
+    const auto listed =
+        answer.aborted_transactions.value_or(std::vector<Answer::AbortedTransaction>());
+    for (const wire::BatchView& batch : batches_in(answer.records)) {
+      const auto covers_it = [&](const auto& each) {
+        return each.producer_id == batch.producer_id() && each.first_offset <= batch.last_offset();
+      };
+      if (!batch.is_transactional() || batch.is_control() || batch.record_count() == 0 ||
+          std::ranges::any_of(listed, covers_it))
+        continue;
+      for (const check::LoggedTransaction& each : cluster_.transactions().ended_at(node(), id))
+        if (each.outcome == history::LogTransaction::kAborted &&
+            each.producer == batch.producer_id() && each.first_offset <= batch.base_offset() &&
+            batch.base_offset() < each.end_offset)
+          suspect(wrong_step(compacted->second, name(),
+                             fmt::format("compacts {}, and keeps offset {} without the fact that "
+                                         "its transaction is aborted",
+                                         id.to_string(), batch.base_offset())));
+    }
+  }
+
   std::string withheld(const wire::FetchRequest& request, const TopicPartition& id,
                        const Asked& asked) const {
     const Replica* const log = steady_replica(id);
@@ -205,8 +233,9 @@ class FetchesDetective : public Detective {
         id.to_string(), client(), told->second, log->watermark());
   }
 
-  std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;      // by connection
-  std::map<std::pair<uint64_t, TopicPartition>, Offset> watermarks_;  // as told on a connection
+  std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;         // by connection
+  std::map<std::pair<uint64_t, TopicPartition>, Offset> watermarks_;     // as told on a connection
+  std::map<std::pair<int32_t, TopicPartition>, uint64_t> compacted_at_;  // last, by node
   int lists_ = 0;  // of aborted transactions that were not empty
 };
 

@@ -204,5 +204,30 @@ TEST(CulpritInReplicas, are_controllers_that_shut_a_broker_down_unasked) {
       "controllers take b2 for shutting down");
 }
 
+TEST(CulpritInReplicas, is_a_compaction_that_keeps_an_aborted_record_unlisted) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 0, 1, "aborted"});
+        run.add(1, LogCompacted{"orders", 0, 0, 1, {{0, 0, 100}}});
+        wire::FetchResponse::Topic::Partition answer{.high_watermark = 1, .last_stable_offset = 1};
+        answer.records =
+            batch_of({Slice::copy_of("v")}, {.producer_id = 7, .transactional = true});
+        if (!is_wrong) answer.aborted_transactions.emplace().push_back({7, 0});
+        fetch(run, kClient, {}, answer);
+      },
+      "b1 compacts orders-0, and keeps offset 0 without the fact");
+}
+
+TEST(CulpritInReplicas, of_a_wait_are_controllers_that_forget_the_last_leader) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, PartitionDecided{"orders", 0, -1, 1, 5, {}, {}, false});
+        run.wait(is_wrong ? 6 : 1);
+      },
+      "controllers do not elect b1 to lead orders-0", {.rule = "sends-acked-in-time"});
+}
+
 }  // namespace
 }  // namespace faultline::why
