@@ -23,13 +23,20 @@ class SkippingChecker final : public PropertyChecker {
   void on(const Moment& moment, const history::CommittedFound& event) {
     group_of_[reader_of(moment)] = event.group;
     for (const history::GroupOffset& each : event.offsets)
-      if (each.offset >= 0)
-        judge(moment, {event.group, partition_of(each)}, each.offset, "continues from");
+      if (each.offset >= 0) {
+        const Place place{event.group, partition_of(each)};
+        // The group may have committed records that were lost since.
+        if (lost_.contains(place.second) && each.offset <= highest_commits_[place])
+          read_end_[place] = std::max(read_end_[place], each.offset);
+        judge(moment, place, each.offset, "continues from");
+      }
   }
+  void on(const Moment&, const RecordsLost& lost) { lost_.insert(lost.partition); }
   void on(const Moment& moment, const history::CommitSent& event) {
     for (const history::GroupOffset& each : event.offsets) {
       const Place place{event.group, partition_of(each)};
       judge(moment, place, each.offset, "commits");
+      highest_commits_[place] = std::max(highest_commits_[place], each.offset);
       committed_[place] = {reader_of(moment), each.offset, moment.header.id};
     }
   }
@@ -140,6 +147,8 @@ class SkippingChecker final : public PropertyChecker {
   std::map<Reader, std::string> group_of_;
   std::map<Place, Offset> read_end_;
   std::map<Place, Committed> committed_;  // the latest
+  std::map<Place, Offset> highest_commits_;
+  std::set<TopicPartition> lost_;  // partitions that have lost committed records
   std::map<Place, std::set<Offset>> resets_;
   std::map<std::pair<Reader, TopicPartition>, Offset> next_;
   std::map<std::pair<Reader, TopicPartition>, Offset> passed_end_;  // markers and aborted records

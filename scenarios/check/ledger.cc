@@ -66,7 +66,12 @@ void FaultLedger::handle(const EventHeader& header, const history::BrokerAcked& 
   (void)header;
 }
 
+void FaultLedger::handle(const EventHeader& header, const history::NodeStopped&) {
+  stopped_.insert(header.node);
+}
+
 void FaultLedger::handle(const EventHeader& header, const history::LogRecovered& event) {
+  report_.has_unclean_stop |= !event.was_clean && stopped_.contains(header.node);
   const Key key{event.topic, event.partition};
   shorten(header, key, event.end_offset);
   Copy& copy = copy_of(partition(event.topic, event.partition), header.node);
@@ -102,6 +107,7 @@ void FaultLedger::handle(const EventHeader& header, const history::LogDeleted& e
 // A blow counts for every partition of the node, whichever files were hit: the checkers judge
 // whether a promise covered the loss.
 void FaultLedger::handle(const EventHeader& header, const history::NodeCrashed& event) {
+  stopped_.erase(header.node);
   if (event.how != "power_loss") return;
   Blows& blows = blows_[header.node];
   blows.any = blows.power_loss = ++blow_count_;

@@ -38,6 +38,7 @@ struct LedgerReport {
   uint64_t lost_silent = 0;  // of them
   // The highest number of acknowledged records that were durable nowhere at one time.
   uint64_t exposed_max = 0;
+  bool has_unclean_stop = false;   // a broker has exited by itself without closing its logs
   std::vector<LedgerLoss> losses;  // the first kLossesMax
   static constexpr size_t kLossesMax = 16;
 };
@@ -88,6 +89,7 @@ class FaultLedger final : public sim::EventObserver {
   void handle(const EventHeader& header, const history::LogDeleted& event);
   void handle(const EventHeader& header, const history::BrokerAcked& event);
   void handle(const EventHeader& header, const history::NodeCrashed& event);
+  void handle(const EventHeader& header, const history::NodeStopped& event);
   void handle(const EventHeader& header, const history::DiskLost& event);
   void handle(const EventHeader& header, const history::DiskDamaged& event);
   void handle(const EventHeader& header, const history::OperationAsked& event);
@@ -98,6 +100,8 @@ class FaultLedger final : public sim::EventObserver {
   // Returns whether a blow has hit the copy since its log was last opened or, if it damaged stored
   // data, since the copy was made.
   bool was_hit(int32_t node, const Copy& copy) const;
+
+  std::set<int32_t> stopped_;  // nodes whose last process has exited by itself
   // Returns whether a blow had hit the copy before its log was last opened, and `blow` fell before
   // that, too: then there was no time to copy anything from the node on which `blow` fell.
   static bool was_hit_too(const Copy& copy, uint64_t blow);

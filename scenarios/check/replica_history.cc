@@ -93,7 +93,8 @@ void ReplicaHistory::doubt(int32_t node) {
 }
 
 void ReplicaHistory::trust(int32_t node) {
-  doubted_.erase(node);
+  // The controllers may accept a proposal to add a replica after its process has ended.
+  if (!ended_.contains(node)) doubted_.erase(node);
   new_disks_.erase(node);
 }
 
@@ -119,8 +120,8 @@ void ReplicaHistory::recover(int32_t node, bool is_clean) {
 void ReplicaHistory::forget(int32_t node) {
   logs_.erase(node);
   watermarks_.erase(node);
-  trust(node);
   ended_.erase(node);
+  trust(node);
 }
 
 void ReplicaHistory::begin_anew() {

@@ -108,7 +108,10 @@ check::CheckReport conclude(const Scenario& scenario, PlanClass plan,
   // its leader lost them. The ledger of copies would report that as a silent loss; property I2
   // decides whether it was permitted.
   const bool has_replicas = scenario.cluster.brokers.size() > 1;
-  const bool may_give_up = has_replicas && plan == PlanClass::kOverBudget;
+  // A stop that runs out of time costs a copy like a kill, which the plan could not foresee.
+  const bool is_over = plan == PlanClass::kOverBudget ||
+                       (plan == PlanClass::kInBudget && ledger.has_unclean_stop && ledger.lost > 0);
+  const bool may_give_up = has_replicas && is_over;
   if (!may_give_up && !permits_unclean_elections(scenario))
     report.properties.push_back(judge_budget(plan, ledger));
   keep_judged(scenario.properties, report);
