@@ -45,18 +45,22 @@ class OwnershipChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const history::GroupEntering& event) {
     in_epochs_.insert(event.group);
+    entered_.insert(reader_of(moment));
     was_out(reader_of(moment));
   }
   void on(const Moment& moment, const history::GroupJoined& event) {
     const Reader self = reader_of(moment);
     const auto known = groups_[event.group].find(self);
-    if (known != groups_[event.group].end() && known->second.id == event.member) {
+    // A group that counts in epochs lets a removed member of the classic protocol keep its id.
+    const bool may_be_back = in_epochs_.contains(event.group) && !entered_.contains(self);
+    if (known != groups_[event.group].end() && known->second.id == event.member && !may_be_back) {
       was_member(self);
     } else {
       was_out(self);
     }
     Member& member = member_of(moment, event.group, event.member);
     member.generation = event.generation;
+    if (may_be_back) return;  // its assignment will tell it what it has lost
     for (const GroupPartition& partition : member.partitions) compare(moment, event, partition);
   }
   void on(const Moment& moment, const history::GroupAssigned& event) {
@@ -169,6 +173,7 @@ class OwnershipChecker final : public PropertyChecker {
 
   std::map<std::string, std::map<Reader, Member>> groups_;
   std::set<std::string> in_epochs_;
+  std::set<Reader> entered_;       // with the consumer protocol
   std::vector<Overlap> overlaps_;  // still undecided
   uint64_t last_overlap_ = 0;
   std::map<EventId, uint64_t> commits_;  // the latest overlap before each commit
