@@ -181,6 +181,9 @@ Task<Result<bool>> ReplicaFetchers::take_one(Partition* to, FetchPoint asked,
   const Result<Mutex::Guard> turn = co_await partition.turn.lock();
   if (!turn) co_return std::unexpected(turn.error());
   if (partition.is_removed || partition.leads || replicas_.has_finished_writes()) co_return true;
+  // The loop of an earlier broker epoch may have appended meanwhile. Then this answer is of no use,
+  // and only a partition that joins the session again is told its high watermark once more.
+  if (partition.log->log_end_offset() != asked.offset) co_return false;
   LeaderAnswered answered;
   answered.epoch = asked.leader_epoch;
   answered.offset = asked.offset;
