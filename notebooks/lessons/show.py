@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import numpy as np
 from IPython.display import display
 
 import faultline as fl
@@ -141,7 +142,7 @@ class Picture:
 
     def __repr__(self) -> str:
         """Identifies what is drawn, whatever the fonts and the version of matplotlib, so that tests can compare pictures."""
-        lines = [line.get_xydata().round(3).tolist() for line in self.axes.lines]
+        lines = [np.asarray(line.get_xydata()).round(3).tolist() for line in self.axes.lines]
         shapes = [shape.get_patch_transform().transform(shape.get_path().vertices).round(3).tolist() for shape in self.axes.patches]
         words = [text.get_text() for text in self.axes.texts]
         return f"Picture {zlib.crc32(repr((lines, shapes, words)).encode()):08x}"

@@ -45,8 +45,8 @@ def plot(tables: Tables, what: str, log: Log, axes: matplotlib.axes.Axes | None)
         raise ValueError(f"there is no plot {what!r}; choose 'ends' or 'replicas'")
     axes.set_xlabel("virtual time in s")
     axes.set_ylabel("offset")
-    for (width, opacity), line in zip(((6, 0.4), (3, 0.8), (1.2, 1)), axes.lines, strict=False):  # lines may coincide
-        line.set(linewidth=width, alpha=opacity)
+    for (width, opacity), drawn in zip(((6, 0.4), (3, 0.8), (1.2, 1)), axes.lines, strict=False):  # lines may coincide
+        drawn.set(linewidth=width, alpha=opacity)
     axes.legend(loc="upper left")
     return axes
 
