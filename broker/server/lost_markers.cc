@@ -69,7 +69,7 @@ std::vector<LostMarkers::Found> LostMarkers::find() const {
     for (const auto& [producer, entry] : producers.entries)
       if (may_be_lost(*partition, entry, now_ms, timeout_ms_max))
         found.push_back({{partition->id, {producer, entry.epoch}, entry.last_timestamp_ms},
-                         *entry.open_transaction,
+                         entry.open_transaction.value_or(-1),
                          entry.coordinator_epoch});
   }
   return found;
