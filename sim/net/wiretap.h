@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "broker/base/ids.h"
+#include "broker/base/time.h"
 #include "broker/env/network.h"
 
 namespace faultline::sim {
