@@ -280,9 +280,9 @@ TEST(GroupCheckersInRuns, Gp2_trips_when_an_epoch_shrinks) {
 }
 
 // The group has changed back to the classic protocol, and its coordinator dies before any member
-// has joined again.
-TEST(MixedGroups, share_out_what_the_last_member_of_the_new_protocol_left) {
-  const Scenario scenario = parsed(R"({ "name": "downgrade", "cluster": { "brokers": ["b1"],
+// has joined again. The arguments extend the settings of the remaining member, and the faults.
+Scenario failover_after_downgrade(const std::string& settings, const std::string& faults) {
+  return parsed(R"({ "name": "downgrade", "cluster": { "brokers": ["b1"],
       "config": { "offsets.topic.num.partitions": 1, "group.consumer.min.session.timeout.ms": 6000,
                   "group.consumer.session.timeout.ms": 6000 } },
     "topics": { "orders": { "partitions": 4 } },
@@ -292,31 +292,23 @@ TEST(MixedGroups, share_out_what_the_last_member_of_the_new_protocol_left) {
         "config": { "group.id": "g", "group.protocol": "consumer", "auto.offset.reset": "earliest" } },
       { "id": "old", "type": "consumer", "topic": "orders",
         "config": { "group.id": "g", "session.timeout.ms": 6000, "heartbeat.interval.ms": 2000,
-                    "auto.offset.reset": "earliest" } } ],
+                    "auto.offset.reset": "earliest")" +
+                settings + R"( } } ],
     "faults": { "timeline": [
-      { "kind": "kill", "node": "b1", "at": "10050ms", "restart_after": "1s" } ] },
+      { "kind": "kill", "node": "b1", "at": "10050ms", "restart_after": "1s" })" +
+                faults + R"( ] },
     "until": { "time": "20s", "settle": "18s" } })");
-  const RunResult run = run_scenario(scenario, {.seed = 1});
+}
+
+TEST(MixedGroups, share_out_what_the_last_member_of_the_new_protocol_left) {
+  const RunResult run = run_scenario(failover_after_downgrade("", ""), {.seed = 1});
   EXPECT_EQ(run.report.verdict, check::Verdict::kHeld) << check::report_text(run.report);
 }
 
 TEST(MixedGroups, share_it_out_too_if_only_a_restarted_static_member_returns) {
-  const Scenario scenario = parsed(R"({ "name": "downgrade", "cluster": { "brokers": ["b1"],
-      "config": { "offsets.topic.num.partitions": 1, "group.consumer.min.session.timeout.ms": 6000,
-                  "group.consumer.session.timeout.ms": 6000 } },
-    "topics": { "orders": { "partitions": 4 } },
-    "clients": [
-      { "id": "p1", "type": "producer", "topic": "orders", "rate": "50/s" },
-      { "id": "new", "type": "consumer", "topic": "orders", "stop": "10s",
-        "config": { "group.id": "g", "group.protocol": "consumer", "auto.offset.reset": "earliest" } },
-      { "id": "old", "type": "consumer", "topic": "orders",
-        "config": { "group.id": "g", "group.instance.id": "old",
-                    "session.timeout.ms": 6000, "heartbeat.interval.ms": 2000,
-                    "auto.offset.reset": "earliest" } } ],
-    "faults": { "timeline": [
-      { "kind": "kill", "node": "b1", "at": "10050ms", "restart_after": "1s" },
-      { "kind": "kill", "node": "old", "at": "10050ms", "restart_after": "2s" } ] },
-    "until": { "time": "20s", "settle": "18s" } })");
+  const Scenario scenario = failover_after_downgrade(
+      R"(, "group.instance.id": "old")",
+      R"(, { "kind": "kill", "node": "old", "at": "10050ms", "restart_after": "2s" })");
   const RunResult run = run_scenario(scenario, {.seed = 1});
   EXPECT_EQ(run.report.verdict, check::Verdict::kHeld) << check::report_text(run.report);
 }
