@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "broker/history/log.h"
+#include "broker/history/shares.h"
 #include "broker/wire/messages/find_coordinator.h"
-#include "broker/wire/messages/share_fetch.h"
 #include "broker/wire/messages/share_group_heartbeat.h"
+#include "broker/wire/record_batch.h"
 
 namespace faultline::client {
 namespace {
@@ -16,6 +18,18 @@ constexpr uint64_t kMemberIds = stream_id("client.share member");
 std::string draw_member_id(Random& random, const std::string& client) {
   const uint64_t high = random.next(kMemberIds);
   return client + "-" + Uuid::from_words(high, random.next(kMemberIds)).to_string();
+}
+
+// Returns the offset after each batch, by its first offset.
+std::map<Offset, Offset> ends_of(const Slice& batches) {
+  std::map<Offset, Offset> ends;
+  for (size_t position = 0; position < batches.size();) {
+    const auto batch = wire::batch_at_start(batches.subslice(position).view());
+    if (!batch) break;
+    ends[batch->base_offset()] = batch->next_offset();
+    position += batch->size();
+  }
+  return ends;
 }
 
 }  // namespace
@@ -198,7 +212,7 @@ Task<Result<void>> ShareConsumer::fetch(int32_t leader, std::set<PartitionId> wa
   }
   for (const PartitionId& id : session.partitions)
     if (!wanted.contains(id)) request.forgotten_topics_data.push_back({id.first, {id.second}});
-  session.verdicts.clear();
+  const Verdicts sent = std::exchange(session.verdicts, {});
   session.partitions = std::move(wanted);
   const Result<wire::ShareFetchResponse> response = co_await connection->call(request, version);
   if (!response) co_return std::unexpected(response.error());
@@ -209,15 +223,48 @@ Task<Result<void>> ShareConsumer::fetch(int32_t leader, std::set<PartitionId> wa
     for (const auto& partition : topic.partitions) {
       if (partition.error_code != wire::KafkaError::kNone)
         cluster_.invalidate(names_[topic.topic_id]);
-      for (const auto& acquired : partition.acquired_records)
-        to->push_back({{names_[topic.topic_id], partition.partition_index},
-                       acquired.first_offset,
-                       acquired.last_offset,
-                       acquired.delivery_count,
-                       leader});
+      const PartitionId id{topic.topic_id, partition.partition_index};
+      const auto verdicts = sent.find(id);
+      if (verdicts != sent.end() && partition.acknowledge_error_code == wire::KafkaError::kNone)
+        for (const wire::AcknowledgementBatch& batch : verdicts->second)
+          if (ShareVerdict{batch.acknowledge_types.front()} != ShareVerdict::kRelease)
+            report(id, batch.first_offset, batch.last_offset + 1, history::ShareHeard::kFinished);
+      receive(leader, id, partition, to);
     }
   }
   co_return Result<void>{};
+}
+
+// An acquired offset need not have a record, because Kafka's leader also acquires the gaps that
+// compaction leaves. The application gets such an offset too, so that it is acknowledged.
+void ShareConsumer::receive(int32_t leader, const PartitionId& id,
+                            const wire::ShareFetchResponse::Topic::Partition& answer,
+                            std::vector<SharedRecords>* to) {
+  const std::map<Offset, Offset> ends = ends_of(answer.records);
+  for (const auto& acquired : answer.acquired_records) {
+    to->push_back({{names_[id.first], id.second},
+                   acquired.first_offset,
+                   acquired.last_offset,
+                   acquired.delivery_count,
+                   leader});
+    for (Offset first = acquired.first_offset; first <= acquired.last_offset;) {
+      const auto next = ends.upper_bound(first);
+      if (next != ends.begin() && std::prev(next)->second > first) {
+        first = std::prev(next)->second;
+        continue;
+      }
+      const Offset end =
+          std::min(next == ends.end() ? INT64_MAX : next->first, acquired.last_offset + 1);
+      report(id, first, end, history::ShareHeard::kMissing);
+      first = end;
+    }
+  }
+}
+
+void ShareConsumer::report(const PartitionId& id, Offset start, Offset end, std::string_view what) {
+  const std::string& topic = names_[id.first];
+  emit(env_.probe, history::partition_entity(topic, id.second),
+       history::ShareHeard{config_.group.id, topic, id.second, start, end, std::string(what)});
 }
 
 Task<Result<void>> ShareConsumer::close() {

@@ -15,6 +15,7 @@
 #include "broker/client/cluster.h"
 #include "broker/env/env.h"
 #include "broker/env/scope.h"
+#include "broker/wire/messages/share_fetch.h"
 #include "broker/wire/share_batches.h"
 
 namespace faultline::client {
@@ -49,11 +50,12 @@ class ShareConsumer {
 
  private:
   using PartitionId = std::pair<Uuid, int32_t>;
+  using Verdicts = std::map<PartitionId, std::vector<wire::AcknowledgementBatch>>;
   // The session with one broker.
   struct Session {
     int32_t epoch = 0;
     std::set<PartitionId> partitions;
-    std::map<PartitionId, std::vector<wire::AcknowledgementBatch>> verdicts;
+    Verdicts verdicts;
   };
 
   Task<void> stay_in_group();
@@ -62,6 +64,10 @@ class ShareConsumer {
   Task<Result<std::map<int32_t, std::set<PartitionId>>>> by_leader();
   Task<Result<void>> fetch(int32_t leader, std::set<PartitionId> wanted, Duration wait,
                            std::vector<SharedRecords>* to);
+  void receive(int32_t leader, const PartitionId& id,
+               const wire::ShareFetchResponse::Topic::Partition& answer,
+               std::vector<SharedRecords>* to);
+  void report(const PartitionId& id, Offset start, Offset end, std::string_view what);
 
   Env& env_;
   const ConsumerConfig config_;

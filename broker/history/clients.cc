@@ -51,6 +51,7 @@ template struct Codec<history::OffsetExpired>;
 template struct Codec<history::ShareBegan>;
 template struct Codec<history::ShareTaken>;
 template struct Codec<history::ShareEnded>;
+template struct Codec<history::ShareHeard>;
 
 template struct Codec<history::OperationAsked>;
 template struct Codec<history::OffsetsReset>;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Events of share groups (KIP-932), emitted by the leader of the partition: which member has which
-// records, and what became of them. See records.h for the rules of all events.
+// Events of share groups (KIP-932): which member has which records, and what became of them. The
+// leader of the partition emits all but ShareHeard. See records.h for the rules of all events.
 #pragma once
 
 #include <cstdint>
@@ -79,6 +79,28 @@ struct ShareEnded {
     a.field("member", member);
     a.field("state", state);
     a.field("reason", reason);
+  }
+};
+
+// A member has read this about the records in a response.
+struct ShareHeard {
+  static constexpr MessageSpec kSpec = event_spec("share.heard");
+  static constexpr EventType kType = event_type<ShareHeard>(0x1183, kSpec);
+  static constexpr std::string_view kMissing = "missing";    // acquired, but in none of the batches
+  static constexpr std::string_view kFinished = "finished";  // accepted or rejected, without error
+  std::string group;
+  std::string topic;
+  int32_t partition = 0;
+  Offset start = 0;
+  Offset end = 0;
+  std::string what;
+  void wire(auto& a) {
+    a.field("group", group);
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("start", start);
+    a.field("end", end);
+    a.field("what", what);
   }
 };
 

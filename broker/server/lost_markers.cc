@@ -110,10 +110,11 @@ Task<bool> LostMarkers::ask(int32_t coordinator, std::set<int32_t> partitions,
 Task<void> LostMarkers::end(Found found, transactions::Producer by, bool is_commit) {
   const TopicPartition& id = found.open.partition;
   // While the coordinators were asked, the marker may have come, and the next transaction begun.
-  const auto is_same = [&](const Found& each) {
-    return each.open.partition == id && each.first_offset == found.first_offset;
-  };
-  if (std::ranges::none_of(find(), is_same)) co_return;
+  const Partition* const partition = broker_.replicas.find(id.topic, id.partition);
+  if (partition == nullptr || !partition->leads) co_return;
+  const auto& entries = partition->log->producers().entries;
+  const auto entry = entries.find(found.open.producer.id);
+  if (entry == entries.end() || entry->second.open_transaction != found.first_offset) co_return;
   wire::WriteTxnMarkersRequest request;
   request.markers.push_back({by.id,
                              by.epoch,
@@ -121,9 +122,8 @@ Task<void> LostMarkers::end(Found found, transactions::Producer by, bool is_comm
                              {{id.topic, {id.partition}}},
                              std::max(found.coordinator_epoch, 0)});
   // KIP-1228: the log rejects such a marker if a transaction of its own epoch is open by then.
-  constexpr int8_t kWithNewEpochs = 2;
   if (by.epoch > found.open.producer.epoch)
-    request.markers.back().transaction_version = kWithNewEpochs;
+    request.markers.back().transaction_version = transactions::kBumpingVersion;
   const RequestInfo nobody;
   const wire::WriteTxnMarkersResponse response =
       co_await handle_write_txn_markers(broker_, nobody, std::move(request));

@@ -45,6 +45,17 @@ class ServedGroupsChecker final : public PropertyChecker {
       member->second.partitions.erase(partition_of(each));
     if (event.reason != "revoked") group.members.erase(member);  // until it joins again
   }
+  void on(const Moment&, const history::OperationAsked& event) {
+    if (event.what == "create-partitions") grown_.insert(event.topic);
+  }
+  // The leader of a classic group may not know of new partitions before its metadata expires, even
+  // if another member has read them.
+  void on(const Moment&, const history::GroupPlanned& event) {
+    Group& group = groups_[event.group];
+    std::erase_if(group.known, [&](const auto& id) { return grown_.contains(id.topic); });
+    std::erase_if(group.unread,
+                  [&](const auto& each) { return grown_.contains(each.first.topic); });
+  }
   // A new coordinator waits for the sessions of the members that it finds in its log.
   void on(const Moment& moment, const history::LeaderBegan& event) {
     if (event.topic != kOffsetsTopic) return;
@@ -139,6 +150,7 @@ class ServedGroupsChecker final : public PropertyChecker {
   const ServiceSources sources_;
   LostJoins joins_;
   std::map<std::string, Group> groups_;
+  std::set<std::string> grown_;  // topics
   int64_t next_look_ns_ = 0;
 };
 

@@ -23,6 +23,12 @@ class WatermarksChecker final : public Checker {
     raise(committed_[moment.header.entity], event.start_offset);
     if (is_metadata(event)) raise(flushed_[moment.header.node], event.start_offset);
   }
+  void on(const Moment& moment, const history::LogAppended& event) {
+    if (!is_metadata(event)) return;
+    std::map<Offset, uint32_t>& batches = batches_[moment.header.node];
+    batches.erase(batches.lower_bound(event.batch.base_offset), batches.end());
+    batches[event.batch.last_offset] = event.batch.crc;
+  }
   void on(const Moment&, const history::LeaderBegan& event) {
     if (is_metadata(event)) epoch_starts_[event.epoch] = event.end_offset;
   }
@@ -54,11 +60,20 @@ class WatermarksChecker final : public Checker {
         .partition = {event.topic, event.partition}, .from = event.offset - 1, .end = event.offset};
   }
 
+  // Returns whether two controllers have appended different batches at this offset.
+  bool differ(int32_t one, int32_t other, Offset offset) {
+    const auto first = batches_[one].lower_bound(offset);
+    const auto second = batches_[other].lower_bound(offset);
+    return first != batches_[one].end() && second != batches_[other].end() && *first != *second;
+  }
+
   // For the metadata log, min_in_sync is the size of a majority.
   void judge_controller(const Moment& moment, const history::WatermarkMoved& event) {
     majority_.count_check();
-    const auto copies = std::ranges::count_if(
-        flushed_, [&](const auto& each) { return each.second >= event.offset; });
+    const auto copies = std::ranges::count_if(flushed_, [&](const auto& each) {
+      return each.second >= event.offset &&
+             !differ(each.first, moment.header.node, event.offset - 1);
+    });
     if (copies < event.min_in_sync)
       majority_.violated(finding_at(
           moment, subject_of(event), "majority-has-committed", "",
@@ -75,6 +90,7 @@ class WatermarksChecker final : public Checker {
   std::map<uint64_t, Offset> committed_;    // by entity: the highest high watermark of any leader
   std::map<int32_t, Offset> flushed_;       // by node: the most that it ever had of the metadata
   std::map<int32_t, Offset> epoch_starts_;  // of the metadata log
+  std::map<int32_t, std::map<Offset, uint32_t>> batches_;  // of metadata: CRC by node, last offset
   Judge agreement_{"I1"};
   Judge majority_{"I4"};
 };

@@ -18,6 +18,7 @@ std::string Send::to_string() const {
 
 std::vector<Offset> unmet_acks(const PartitionHistory& log, const ReaderHistory& reader,
                                const history::ReadThrough& read) {
+  constexpr int64_t kReplicationNs = 1'000'000'000;
   std::vector<Offset> unmet;
   // S3 covers what compaction has removed.
   const Offset from = std::max({read.start_offset, log.start_offset(), log.compacted_end()});
@@ -29,7 +30,9 @@ std::vector<Offset> unmet_acks(const PartitionHistory& log, const ReaderHistory&
   for (Offset offset = from; offset < end; ++offset) {
     const Slot* slot = log.slot_at(offset);
     if (slot == nullptr || !slot->is_client_acked || has_read(offset)) continue;
-    if (offset >= read.end_offset && slot->acked_ns > reader.begun_ns) continue;
+    // With acks=1, a record becomes visible only when the followers have it.
+    const int64_t visible_ns = slot->acked_ns + (slot->is_only_leaders ? kReplicationNs : 0);
+    if (offset >= read.end_offset && visible_ns > reader.begun_ns) continue;
     if (slot->reader != reader.number) unmet.push_back(offset);
   }
   return unmet;

@@ -64,8 +64,9 @@ using RecordedEvents = EventTypes<
     history::ProgramProgress, history::PolledInVain, history::FileRead, history::CallRefused,
     history::BrokerStarted, history::SentAgain, history::OldTimestamp, history::StreamRecordSeen,
     history::StreamsAsked, history::StreamState, history::ShareBegan, history::ShareTaken,
-    history::ShareEnded, history::LogRebuilt, history::InSyncProposed, history::BrokerDecided,
-    history::GroupDecided, history::OffsetsLoaded, history::TransactionLoaded>;
+    history::ShareEnded, history::ShareHeard, history::LogRebuilt, history::InSyncProposed,
+    history::BrokerDecided, history::GroupDecided, history::OffsetsLoaded,
+    history::TransactionLoaded>;
 
 // Published before each recorded event. Its time is that of the event.
 struct TimePassed {};

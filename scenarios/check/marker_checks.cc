@@ -10,7 +10,8 @@ namespace faultline::check {
 using Logged = history::LogTransaction;
 
 // What a new leader lacks is lost. Other checkers judge whether that was permitted.
-void MarkerChecks::on(const Moment&, const history::LeaderBegan& event) {
+void MarkerChecks::on(const Moment& moment, const history::LeaderBegan& event) {
+  leaders_ends_[{{event.topic, event.partition}, moment.header.time_ns}] = event.end_offset;
   const auto stable = stable_.find({event.topic, event.partition});
   if (stable != stable_.end()) stable->second = std::min(stable->second, event.end_offset);
   markers_.erase({event.topic, event.partition});
@@ -30,7 +31,11 @@ void MarkerChecks::on(const Moment& moment, const RecordsLost& lost) {
 
 bool MarkerChecks::may_lack_marker(const OpenTransactions::Place& open) const {
   const auto lost = lost_ns_.find(open.partition);
-  return lost != lost_ns_.end() && open.transaction.since_ns <= lost->second;
+  if (lost == lost_ns_.end()) return false;
+  // The present leader may have copied the transaction only after the loss.
+  const auto end = leaders_ends_.find(*lost);
+  return open.transaction.since_ns <= lost->second ||
+         (end != leaders_ends_.end() && open.transaction.first_offset < end->second);
 }
 
 void MarkerChecks::on(const Moment&, const history::LogCompacted& event) {

@@ -65,6 +65,7 @@ class MarkerChecks final : public Checker {
   std::map<TopicPartition, std::map<ProducerId, Marker>> markers_;
   std::map<TopicPartition, Offset> stable_;    // the last stable offset in replies to readers
   std::map<TopicPartition, int64_t> lost_ns_;  // time of the latest loss
+  std::map<std::pair<TopicPartition, int64_t>, Offset> leaders_ends_;  // by the time they began
   std::map<TopicPartition, Offset> compacted_ends_;
   std::map<ProducerId, Decision> decisions_;
   int64_t tail_ns_ = 0;

@@ -201,6 +201,7 @@ void ReplicaChecks::on(const Moment& moment, const history::PartitionDecided& ev
   ReplicaHistory& partition = partitions_[id];
   const history::PartitionDecided before = std::exchange(partition.decided, event);
   partition.decided_by = moment.header.id;
+  if (before.leader >= 0 && event.leader != before.leader) partition.last_leader = before.leader;
   if (event.is_unclean && event.leader != before.leader) partition.unclean_epoch = event.epoch;
   // Whether a new leader has everything is judged when it begins to lead.
   if (event.epoch != before.epoch) return;
@@ -228,14 +229,14 @@ void ReplicaChecks::on(const Moment& moment, const history::LeaderBegan& event) 
   const Offset last = partition.committed_end() - 1;
   if (last < 0) return;
   completeness_.count_check();
-  const bool has_other_copy = partition.has_other_copy(node);
+  const bool has_safe_copy = partition.has_safe_copy(node);
   partition.has_lost = partition.give_up_beyond(node);
   // An ack guarantees min.insync.replicas copies. If that many are in doubt, any of them may be
-  // elected, except one with a new disk. If no complete copy is left, every possible leader lacks
-  // what was lost.
+  // elected, except one with a new disk. If the controllers can find no complete copy, any leader
+  // will do.
   const auto doubted = static_cast<int64_t>(partition.doubted().size());
   const bool is_in_doubt = partition.doubted().contains(node) && !partition.has_new_disk(node);
-  const bool is_nowhere = partition.has_lost && !has_other_copy;
+  const bool is_nowhere = partition.has_lost && !has_safe_copy;
   partition.is_loss_permitted = doubted >= partition.min_in_sync && (is_in_doubt || is_nowhere);
   partition.trust(node);  // the log of the new leader defines what is committed
   const bool is_unclean = has_unclean_elections_ && partition.decided.is_unclean;

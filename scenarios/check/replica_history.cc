@@ -130,7 +130,7 @@ void ReplicaHistory::begin_anew() {
   committed_from_ = committed_end_ = 0;
   watermarks_.clear();
   leaders.clear();
-  unclean_epoch = -1;
+  unclean_epoch = last_leader = -1;
   doubted_.clear();
   new_disks_.clear();
   ended_.clear();
@@ -191,9 +191,12 @@ bool ReplicaHistory::has_all_committed(int32_t node) const {
   return own != found->second.end() && *own == last;
 }
 
-bool ReplicaHistory::has_other_copy(int32_t node) const {
+bool ReplicaHistory::has_safe_copy(int32_t node) const {
+  const bool is_last_leader_gone = decided.is_unclean && has_new_disk(last_leader);
   return std::ranges::any_of(logs_, [&](const auto& log) {
-    return log.first != node && !has_new_disk(log.first) && has_all_committed(log.first);
+    const bool is_unknown = is_last_leader_gone && doubted_.contains(log.first);
+    return log.first != node && !has_new_disk(log.first) && !is_unknown &&
+           has_all_committed(log.first);
   });
 }
 

@@ -71,14 +71,16 @@ class ReplicaHistory {
   // Returns the committed batch that holds `offset`; null if there is none, or if it is too old.
   const history::Batch* committed_at(Offset offset) const;
   bool has_all_committed(int32_t node) const;
-  // Returns whether another replica has all that is committed.
-  bool has_other_copy(int32_t node) const;
+  // Returns whether another node has all committed records, and the controllers could choose it. If
+  // the last leader has lost its disk, they cannot tell which of the copies in doubt is complete.
+  bool has_safe_copy(int32_t node) const;
   const std::set<int32_t>& doubted() const { return doubted_; }
   bool has_new_disk(int32_t node) const { return new_disks_.contains(node); }
 
   std::map<int32_t, int32_t> leaders;  // by epoch
   std::set<int32_t> reigning;          // nodes that lead, or have not heard of their successor
   std::map<int32_t, Offset> starts;    // by node; only for logs that have lost their head
+  int32_t last_leader = -1;            // that the controllers had chosen before the present one
   int32_t unclean_epoch = -1;          // the latest epoch with an uncleanly elected leader
   history::PartitionDecided decided;   // the latest decision of the controllers
   EventId decided_by = 0;

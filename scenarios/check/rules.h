@@ -42,6 +42,8 @@ inline constexpr Rule kRules[] = {
     {"one-worker-per-record", "a record of a queue is with one worker", Rule::kStep},
     {"finished-record-stays-so", "a finished record is not delivered again", Rule::kStep},
     {"deliveries-limited", "a record is not delivered more often than permitted", Rule::kStep},
+    {"acquired-record-sent", "a worker receives each record that it acquires"},
+    {"confirmed-verdict-counts", "a record is finished if its verdict was confirmed"},
     {"every-record-ends", "each record of a queue is accepted, rejected or given up", Rule::kWait},
     {"commits-go-forward", "the commits of a member do not go back", Rule::kStep},
     {"one-reader-per-partition", "each partition of a group has one reader"},

@@ -73,6 +73,24 @@ void ShareChecks::on(const Moment&, const history::ShareEnded& event) {
   }
 }
 
+// Our leaders acquire only offsets of batches that they have read, even in a compacted log.
+void ShareChecks::on(const Moment& moment, const history::ShareHeard& event) {
+  const TopicPartition id{event.topic, event.partition};
+  if (event.what == history::ShareHeard::kMissing) {
+    ends_.violated(about_record(moment, event.group, id, event.start, "acquired-record-sent",
+                                "a worker has acquired it, but the response does not contain it"));
+    return;
+  }
+  Queue& queue = queues_[{event.group, id}];
+  for (Offset offset = event.start; offset < event.end && !has_lost_progress_; ++offset) {
+    finished_.count_check();
+    if (queue.records[offset].outcome.empty())
+      finished_.violated(
+          about_record(moment, event.group, id, offset, "confirmed-verdict-counts",
+                       "a worker was told that its verdict counts, but no leader has applied it"));
+  }
+}
+
 void ShareChecks::on(const Moment& moment, const history::BrokerAcked& event) {
   if (moment.header.time_ns >= tail_ns_) return;
   Offset& end = acked_[{event.topic, event.partition}];

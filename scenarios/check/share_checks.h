@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// ShareChecks: what share groups (queues, KIP-932) promise, judged by what the leaders of the
-// partitions report (Sg1 to Sg4).
+// ShareChecks: what share groups (queues, KIP-932) promise, judged by what leaders and members
+// report (Sg1 to Sg4).
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,7 @@ class ShareChecks final : public Checker {
   void on(const Moment& moment, const history::ShareBegan& event);
   void on(const Moment& moment, const history::ShareTaken& event);
   void on(const Moment& moment, const history::ShareEnded& event);
+  void on(const Moment& moment, const history::ShareHeard& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::LeaderBegan& event);
   void on(const Moment& moment, const RecordsLost& lost);

@@ -171,6 +171,8 @@ class ControllersDetective : public Detective {
     if (partition.leader >= 0 && !contains(partition.in_sync, partition.leader))
       return fmt::format("let {} lead {} without putting it in the in-sync set",
                          name(partition.leader), id);
+    if (std::ranges::any_of(partition.in_sync, [](int32_t member) { return member < 0; }))
+      return fmt::format("put a broker that does not exist in the in-sync set of {}", id);
     for (const int32_t member : partition.in_sync)
       if (partition.in_sync.size() > 1 && is_in(BrokerDecided::kFenced, member))
         return fmt::format("keep {} in the in-sync set of {}, although it is fenced", name(member),

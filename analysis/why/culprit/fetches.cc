@@ -89,6 +89,9 @@ class FetchesDetective : public Detective {
     if (answer.error_code == Error::kOffsetOutOfRange && is_in_log && log.leads)
       return fmt::format("tells {} that offset {} of {} is out of range, although its log has it",
                          client(), asked.fetch_offset, id.to_string());
+    if (answer.log_start_offset > log.start && log.leads && id.topic != kMetadataTopic)
+      return fmt::format("tells {} that the log start offset of {} is {}, although it is {}",
+                         client(), id.to_string(), answer.log_start_offset, log.start);
     if (answer.error_code != Error::kNone || answer.snapshot_id.end_offset >= 0) return {};
     if (is_of_follower(request) && !log.leads)
       return fmt::format("lets {} copy {}, although it does not lead it", client(), id.to_string());
@@ -144,6 +147,15 @@ class FetchesDetective : public Detective {
   std::string wrong_records(const Fetch& fetch) const {
     const auto& [request, id, log, asked, answer] = fetch;
     const std::vector<wire::BatchView> batches = batches_in(answer.records);
+    for (const wire::BatchView& batch : batches) {
+      const StoredBatch* const stored = log.batch_at(batch.last_offset());
+      if (stored != nullptr && stored->epoch >= 0 && stored->epoch != batch.leader_epoch())
+        return fmt::format(
+            "returns offset {} of {} to {} with leader epoch {}, although it was written in epoch "
+            "{}{}",
+            batch.last_offset(), id.to_string(), client(), batch.leader_epoch(), stored->epoch,
+            log.is_compacted ? "; the log has been compacted" : "");
+    }
     if (batches.empty() || log.is_compacted) return {};
     const StoredBatch* const wanted = log.batch_at(asked.fetch_offset);
     if (wanted != nullptr && wanted->base_offset != batches.front().base_offset())

@@ -20,6 +20,17 @@ class ShareGroupsDetective : public Detective {
   void on_received(const wire::ShareFetchRequest& request) { note_verdicts(request); }
   void on_received(const wire::ShareAcknowledgeRequest& request) { note_verdicts(request); }
 
+  void on_answered(const wire::ShareFetchRequest& request,
+                   const wire::ShareFetchResponse& response) {
+    for (const auto& topic : response.responses) {
+      for (const auto& answer : topic.partitions) {
+        const TopicPartition id = id_in(topic, answer.partition_index);
+        suspect(missing_from(id, answer));
+        if (answer.acknowledge_error_code == Error::kNone) suspect(unapplied_in(request, id));
+      }
+    }
+  }
+
   void on(const ShareBegan& event) {
     Queue& queue = queues_[{event.group, id_of(event)}];
     queue.loads[node()] = index_;
@@ -107,6 +118,40 @@ class ShareGroupsDetective : public Detective {
     std::map<Offset, uint64_t> confirmed;               // as finished, by this event
     std::set<std::pair<std::string, Offset>> verdicts;  // with their member
   };
+
+  std::string missing_from(const TopicPartition& id,
+                           const wire::ShareFetchResponse::Topic::Partition& answer) const {
+    std::set<Offset> sent;
+    for (const wire::BatchView& batch : batches_in(answer.records))
+      for (Offset offset = batch.base_offset(); offset <= batch.last_offset(); ++offset)
+        sent.insert(offset);
+    for (const auto& acquired : answer.acquired_records)
+      for (Offset offset = acquired.first_offset; offset <= acquired.last_offset; ++offset)
+        if (!sent.contains(offset))
+          return fmt::format(
+              "tells {} that it has acquired offset {} of {}, but does not send that record",
+              client(), offset, id.to_string());
+    return {};
+  }
+
+  std::string unapplied_in(const wire::ShareFetchRequest& request, const TopicPartition& id) {
+    if (cluster_.has_lost(kShareStateTopic)) return {};
+    const Queue& queue = queues_[{request.group_id.value_or(""), id}];
+    constexpr int8_t kRelease = 2;
+    for (const auto& topic : request.topics) {
+      for (const auto& each : topic.partitions) {
+        if (id_in(topic, each.partition_index) != id) continue;
+        for (const wire::AcknowledgementBatch& batch : each.acknowledgement_batches)
+          if (batch.acknowledge_types != std::vector{kRelease} &&
+              queue.unfinished.contains(batch.last_offset))
+            return fmt::format(
+                "confirms the verdict of {} on offset {} of {}, although that record is not "
+                "finished",
+                client(), batch.last_offset, id.to_string());
+      }
+    }
+    return {};
+  }
 
   void note_verdicts(const auto& request) {
     for (const auto& topic : request.topics) {

@@ -74,6 +74,12 @@ class TransactionsDetective : public Detective {
     if (!request.transactional_id) return;
     judge_fencing(*request.transactional_id, request, response.error_code);
     judge_identity(*request.transactional_id, response);
+    // A timeout raises the epoch by one, and the response to the request by one more.
+    if (response.error_code == Error::kNone && response.producer_id == request.producer_id &&
+        response.producer_epoch > request.producer_epoch + 2)
+      suspect(
+          fmt::format("lets {} go on from epoch {} in epoch {}, although it has fenced that epoch",
+                      *request.transactional_id, request.producer_epoch, response.producer_epoch));
   }
 
   void on_sent(const wire::WriteTxnMarkersRequest& request) {

@@ -104,9 +104,8 @@ coordinator::TransactionPart part_of(const WriteTxnMarkersRequest::Marker& marke
   coordinator::TransactionPart part;
   part.producer = marker.producer_id;
   part.epoch = marker.producer_epoch;
-  constexpr int8_t kFirstWithNewEpochs = 2;
   part.marker = producer::Marker{marker.transaction_result, marker.coordinator_epoch,
-                                 marker.transaction_version >= kFirstWithNewEpochs};
+                                 marker.transaction_version >= transactions::kBumpingVersion};
   return part;
 }
 

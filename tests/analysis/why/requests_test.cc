@@ -16,6 +16,7 @@
 #include "broker/wire/messages/offset_fetch.h"
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/messages/share_acknowledge.h"
+#include "broker/wire/messages/share_fetch.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/vote.h"
 #include "broker/wire/record_prefix.h"
@@ -364,6 +365,63 @@ TEST(CulpritInRequests, is_a_leader_that_finishes_a_record_without_its_acknowled
                               "accepted"});
       },
       "b1 takes offset 1 of orders-0 for accepted");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_does_not_send_an_acquired_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const wire::ShareFetchResponse::Topic::Partition answer{
+            .records = batch_of({Slice()}), .acquired_records = {{0, is_wrong ? 1 : 0, 1}}};
+        run.ask(kClient, 1, wire::ShareFetchRequest{}, {.responses = {{kOrders, {answer}}}});
+      },
+      "b1 tells shop that it has acquired offset 1 of orders-0, but does not send");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_confirms_a_verdict_which_it_has_not_applied) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, ShareTaken{"cooks", "orders", 0, 0, 1, "m", 1});
+        const wire::ShareFetchRequest request{
+            .group_id = "cooks",
+            .topics = {
+                {.topic_id = kOrders, .partitions = {{.acknowledgement_batches = {{0, 0, {1}}}}}}}};
+        const wire::ShareFetchResponse::Topic::Partition answer{
+            .acknowledge_error_code =
+                is_wrong ? wire::KafkaError::kNone : wire::KafkaError::kInvalidRecordState};
+        run.ask(kClient, 1, request, {.responses = {{kOrders, {answer}}}});
+      },
+      "b1 confirms the verdict of shop on offset 0 of orders-0");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_reports_too_high_a_log_start) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        fetch(run, 2, {.fetch_offset = 5},
+              {.error_code = wire::KafkaError::kOffsetOutOfRange,
+               .log_start_offset = is_wrong ? 1 : 0});
+      },
+      "b1 tells b2 that the log start offset of orders-0 is 1");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_returns_a_batch_with_another_epoch) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        fetch(run, 2, {}, {.records = batch_of({Slice()}, {.leader_epoch = is_wrong ? -1 : 0})});
+      },
+      "b1 returns offset 0 of orders-0 to b2 with leader epoch -1");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_gives_a_fenced_producer_a_new_epoch) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const wire::InitProducerIdRequest request{
+            .transactional_id = "till",
+            .producer_id = 7,
+            .producer_epoch = static_cast<int16_t>(is_wrong ? 2 : 5)};
+        run.ask(kClient, 1, request, {.producer_id = 7, .producer_epoch = 6});
+      },
+      "b1 lets till go on from epoch 2 in epoch 6");
 }
 
 TEST(CulpritInRequests, of_a_wait_is_a_client_that_repeats_a_request_to_the_wrong_broker) {

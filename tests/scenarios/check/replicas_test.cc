@@ -466,6 +466,25 @@ TEST(Replicas, permit_the_loss_of_what_only_a_disk_had_that_is_gone) {
   }
 }
 
+// Node 1 led last and gets a new disk. Only node 2 has the record, but node 3 is elected.
+TEST(Replicas, permit_any_leader_if_the_last_one_is_gone_and_the_complete_copy_is_in_doubt) {
+  for (const bool is_in_doubt : {false, true}) {
+    ClusterStory story;
+    story.tell(1, history::PartitionDecided{"orders", 0, 1, 1, 0, {1, 2}, {}, false});
+    story.lead(1, 1, 0);
+    story.append_at({1, 2}, 0, 1);
+    story.ack_all(1, 0);
+    story.tell(1, history::NodeCrashed{"b1", "disk_replaced"});
+    story.tell(1, history::DiskDamaged{"kafka-logs/orders-0/0.log", 0, 100, "disk_replaced"});
+    story.tell(1, history::LogRecovered{"orders", 0, 0, 0, false, {}});
+    story.tell(2, history::NodeStopped{"b2"});
+    story.tell(2, history::LogRecovered{"orders", 0, 0, 1, !is_in_doubt, {}});
+    story.tell(1, history::PartitionDecided{"orders", 0, 3, 2, 5, {3}, {}, true});
+    story.lead(3, 2, 0);
+    EXPECT_EQ(story.end().property("I2")->violations > 0, !is_in_doubt);
+  }
+}
+
 // Seed 194 of swarm-everything: another node led already.
 TEST(Replicas, let_a_leader_delete_records_until_it_hears_that_it_leads_no_more) {
   for (const bool has_heard : {false, true}) {

@@ -167,6 +167,25 @@ TEST(ServedGroups, trip_on_a_partition_that_no_working_member_reads) {
   }
 }
 
+// A member reads a partition and leaves. The next leader of the group plans without it.
+TEST(ServedGroups, excuse_a_plan_without_a_partition_only_if_its_topic_has_grown) {
+  for (const bool has_grown : {false, true}) {
+    ServiceStory story;
+    story.decide("__consumer_offsets", 2, 1, 0, {1, 2});
+    story.lead("__consumer_offsets", 2, 1);
+    story.pass(30);
+    story.tell(kWriter,
+               history::OperationAsked{"create-partitions", has_grown ? "orders" : "stock"});
+    story.tell(kReader, history::GroupAssigned{"g", "m5", 1, {"orders"}, {{"orders", 0}}});
+    story.pass(5);
+    story.tell(kReader, history::GroupRevoked{"g", "m5", "left", {{"orders", 0}}});
+    story.tell(kOtherReader, history::GroupPlanned{"g", 2, "range", 1, 0});
+    story.tell(kOtherReader, history::GroupAssigned{"g", "m6", 2, {"orders"}, {}});
+    story.pass(30);
+    EXPECT_EQ(story.end().property("L4")->violations > 0, !has_grown);
+  }
+}
+
 TEST(ElectionChecks, trip_on_a_leader_that_cannot_commit_although_most_controllers_follow_it) {
   for (const Offset committed : {1, 2}) {
     ServiceStory story;

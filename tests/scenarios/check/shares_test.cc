@@ -136,6 +136,22 @@ TEST_F(ShareChecksTest, a_delivery_too_many_is_found) {
   EXPECT_EQ(broken(), "Sg3 ");
 }
 
+TEST_F(ShareChecksTest, an_acquired_record_that_the_response_lacks_is_found) {
+  take("a", 0);
+  checks_.on(at(1), history::ShareHeard{"g", "t", 0, 0, 1, "missing"});
+  EXPECT_EQ(broken(), "Sg4 ");
+}
+
+TEST_F(ShareChecksTest, a_worker_may_hear_that_a_record_is_finished_only_if_it_is) {
+  take("a", 0);
+  take("a", 1);
+  accept("a", 0);
+  checks_.on(at(1), history::ShareHeard{"g", "t", 0, 0, 1, "finished"});
+  EXPECT_EQ(broken(), "");
+  checks_.on(at(1), history::ShareHeard{"g", "t", 0, 1, 2, "finished"});
+  EXPECT_EQ(broken(), "Sg2 ");
+}
+
 TEST_F(ShareChecksTest, a_record_that_nobody_works_on_is_found) {
   finish();
   EXPECT_EQ(broken(), "Sg4 ");

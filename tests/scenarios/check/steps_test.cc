@@ -104,6 +104,20 @@ TEST(Steps, controllers_commit_what_a_majority_has_of_their_own_epoch) {
   EXPECT_TRUE(is_commit_wrong(4, 4, "own-epoch-committed-first"));
 }
 
+TEST(Steps, a_controller_with_another_record_at_the_offset_does_not_count_for_a_commit) {
+  for (const uint32_t followers_crc : {7U, 8U}) {
+    Story story(cluster());
+    story.tell(1, LeaderBegan{kMetadata, 0, 2, 0});
+    for (const int32_t node : {1, 2}) {
+      story.tell(node,
+                 LogAppended{kMetadata, 0, {0, 0, node == 1 ? 7 : followers_crc}, 0, 100, -1, -1});
+      story.tell(node, LogFlushed{kMetadata, 0, 1});
+    }
+    story.tell(1, WatermarkMoved{kMetadata, 0, 2, 1, {1}, 2});
+    EXPECT_EQ(breach(story, "majority-has-committed").empty(), followers_crc == 7);
+  }
+}
+
 // The partition has no leader, and only node 2 is eligible.
 bool is_election_wrong(const PartitionDecided& next, std::string_view rule) {
   Story story(cluster());
