@@ -73,6 +73,8 @@ class CommitsChecker final : public PropertyChecker {
     const Commit commit = std::move(found->second);
     commits_.erase(found);
     if (may_be_kept(event.error)) return;
+    // A coordinator that has lost records may commit what its producer takes for aborted.
+    if (has_lost_transactions_ && event.error == "ABORTED") return;
     const bool is_kept = event.error.empty();
     count_check();
     if (is_kept && commit.is_outdated) {
@@ -152,6 +154,7 @@ class CommitsChecker final : public PropertyChecker {
   // whether that was permitted.
   void on(const Moment& moment, const RecordsLost& lost) {
     const TopicPartition& partition = lost.partition;
+    has_lost_transactions_ |= partition.topic == "__transaction_state";
     if (partition.topic != kOffsetsTopic) return;
     for (const auto& [place, values] : values_) lost_[place] = moment.place;
     newest_generation_.clear();
@@ -258,6 +261,7 @@ class CommitsChecker final : public PropertyChecker {
   std::map<Place, Owner> owners_;
   std::map<std::pair<std::string, std::string>, Member> members_;  // (group, member)
   std::map<std::string, std::vector<Stranger>> strangers_;         // by group
+  bool has_lost_transactions_ = false;
   std::set<int32_t> transactional_;    // nodes that write in transactions
   std::map<EventId, Commit> commits_;  // not answered yet
   std::map<Place, std::vector<Value>> values_;

@@ -60,9 +60,18 @@ class RecoveryChecker final : public PropertyChecker {
         step_down(own->second);
   }
 
+  void on(const Moment& moment, const history::LogStartMoved& event) {
+    starts_[moment.header.entity].insert(event.start_offset);
+  }
+
   void on(const Moment& moment, const InLog<history::LogRecovered>& in_log) {
     const auto& [log, event] = in_log;
     if (log.end_offset_max() == 0) return;  // first opened: nothing is known of it
+    // A follower may have started anew at its leader's start, and died before it reported that.
+    if (!event.was_clean && event.start_offset == event.end_offset &&
+        event.start_offset > log.end_offset() &&
+        starts_[moment.header.entity].contains(event.start_offset))
+      return;
     count_check();
     check_scanned(moment, log, event);
     check_end(moment, log, event);
@@ -196,6 +205,7 @@ class RecoveryChecker final : public PropertyChecker {
   }
 
   std::map<uint64_t, std::map<int32_t, Tail>> tails_;  // by entity and node
+  std::map<uint64_t, std::set<Offset>> starts_;        // by entity: all that any replica has had
   std::set<int32_t> crashed_;
   std::set<int32_t> damaged_disks_;  // by node: the file with the starts of logs may be lost
 };

@@ -34,8 +34,8 @@ FOLDERS = ("broker/client", "broker/controller/core", "broker/coordinator", "bro
            "broker/quorum/core", "broker/replication/core", "broker/server", "broker/server/handlers", "broker/streams/core",
            "broker/transactions/core")
 # Run in turn, a few seeds of each, until the time is up. The broad ones reach the most code per second, and get every other turn.
-BROAD = ("swarm-everything", "failover-storm")
-SCENARIOS = ("cluster-swarm", "queue-storm", "vanishing-clients", "gray-network", "long-outage", "swarm", "exactly-once",
+BROAD = ("swarm-everything", "failover-storm", "unusual-settings")
+SCENARIOS = ("cluster-swarm", "queue-storm", "vanishing-clients", "idle-clients", "gray-network", "long-outage", "swarm", "exactly-once",
              "cluster-changes", "groups-rolling", "group", "zombies", "compaction-under-fire", "controllers-apart", "housekeeping",
              "rolling-restart", "streams/clicks-per-page", "work-queue", "poison-records", "dead-disk")
 SEEDS_IN_TURN = 2

@@ -52,9 +52,10 @@ INSTANTIATE_TEST_SUITE_P(
                     "playground", "swarm", "swarm-in-budget", "swarm-everything", "failover-storm",
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
-                    "poison-records", "queue-storm", "vanishing-clients",
-                    "streams/errors-from-logs", "streams/alerts", "streams/clicks-per-page",
-                    "streams/recommendations", "streams/active-customers", "streams/work-queue"),
+                    "poison-records", "queue-storm", "vanishing-clients", "unusual-settings",
+                    "idle-clients", "streams/errors-from-logs", "streams/alerts",
+                    "streams/clicks-per-page", "streams/recommendations",
+                    "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
       std::string name = info.param;
       std::replace(name.begin(), name.end(), '-', '_');
@@ -80,7 +81,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
         12250524, 12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446,
         12270717, 12290315, 12290621, 12300291, 12300427, 12400096, 12400468, 12400858,
         12401046, 12501116, 12600287, 12701090, 12800661, 12800693, 13000174, 13000179,
-        13100693, 13100887, 13200013, 13200758, 13201105, 13400422}},
+        13100693, 13100887, 13200013, 13200758, 13201105, 13400422, 13500253}},
       {"failover-storm",
        {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804, 12270056,
         12270168, 12270431, 12270575, 12270587, 12270620, 12280556, 12281207, 12500066, 12500200,
@@ -94,7 +95,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"click-stream", {2748, 2877}},
       {"log-collection", {1024, 1121, 1274}},
       {"work-queue", {2, 43}},
-      {"queue-storm", {1, 2, 12500033}},
+      {"queue-storm", {1, 2, 12500033, 13500060}},
       {"zombies", {12250063, 12270052}},
   };
   for (const auto& [scenario, seeds] : kSeeds) {

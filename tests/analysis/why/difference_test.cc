@@ -88,7 +88,8 @@ TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
   const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 2;
   for (const char* file :
        {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json", "failover-storm.json",
-        "swarm-everything.json", "work-queue.json", "queue-storm.json", "vanishing-clients.json"}) {
+        "swarm-everything.json", "work-queue.json", "queue-storm.json", "vanishing-clients.json",
+        "unusual-settings.json", "idle-clients.json"}) {
     const scenarios::Scenario scenario = scenario_in(file);
     for (uint64_t seed = 1; seed <= seeds; ++seed) {
       const sim::RunFile run = record_run(scenario, {.seed = seed});
