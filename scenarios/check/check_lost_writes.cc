@@ -17,8 +17,18 @@ class LostWritesChecker final : public PropertyChecker {
  public:
   LostWritesChecker() : PropertyChecker("H2") {}
 
+  // RecordAcked follows at once, unless the ack has no offset (DUPLICATE_SEQUENCE_NUMBER).
+  void on(const Moment& moment, const SendResolved& resolved) {
+    const Send& send = resolved.send;
+    if (send.outcome == SendOutcome::kAcked && send.request.is_idempotent)
+      unplaced_.push_back({&send, moment.header.time_ns});
+  }
+  void on(const Moment&, const RecordsLost& lost) { shortened_.insert(lost.partition); }
+
   void on(const Moment& moment, const RecordAcked& acked) {
     const auto& [log, claim] = acked;
+    if (!unplaced_.empty() && unplaced_.back().send->resolved == moment.header.id)
+      unplaced_.pop_back();
     count_check();
     if (claim.slot != nullptr && !claim.is_in_current_incarnation && !claim.is_second_copy)
       lost_already(moment, log, claim);
@@ -56,6 +66,9 @@ class LostWritesChecker final : public PropertyChecker {
                                "a reader of the whole log did not find it"};
       report(moment, log, offset, offset + 1, *log.slot_at(offset), loss);
     }
+    const bool has_read_all = event.start_offset == 0 && reader.contiguous_from == 0 &&
+                              log.compacted_end() == 0 && !shortened_.contains(log.name());
+    if (has_read_all) judge_unplaced(moment, log, reader.begun_ns);
   }
 
   // If no reader has reached the end of a damaged log, everything behind the damage counts as lost.
@@ -84,6 +97,28 @@ class LostWritesChecker final : public PropertyChecker {
     Slot first;
     LossJudgement loss;
   };
+
+  struct Unplaced {
+    const Send* send;
+    int64_t acked_ns;
+  };
+
+  void judge_unplaced(const Moment& moment, const PartitionHistory& log, int64_t before_ns) {
+    std::erase_if(unplaced_, [&](const Unplaced& each) {
+      if (each.send->log != log.number() || each.acked_ns >= before_ns) return false;
+      if (each.send->placed_at < 0)
+        violated(
+            {.subject = {.partition = log.name()},
+             .since_ns = each.acked_ns,
+             .detected_ns = moment.header.time_ns,
+             .rule = RuleId("acked-record-kept"),
+             .observed = fmt::format(
+                 "{} was acked without an offset, and a reader of the whole log did not find it",
+                 each.send->to_string()),
+             .events = {each.send->resolved, moment.header.id}});
+      return true;
+    });
+  }
 
   // The log had lost the record before its client received the ack: the reply was under way, or
   // came from a former leader that did not know of its successor. Such a leader may ack many
@@ -131,6 +166,8 @@ class LostWritesChecker final : public PropertyChecker {
   std::map<TopicPartition, const PartitionHistory*> acked_;
   const PartitionHistory* last_acked_ = nullptr;
   std::set<TopicPartition> read_;
+  std::set<TopicPartition> shortened_;  // they have lost committed records
+  std::vector<Unplaced> unplaced_;
   std::map<TopicPartition, LateLoss> late_;  // the latest of each log, not reported yet
 };
 

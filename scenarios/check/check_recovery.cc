@@ -67,7 +67,7 @@ class RecoveryChecker final : public PropertyChecker {
   void on(const Moment& moment, const InLog<history::LogRecovered>& in_log) {
     const auto& [log, event] = in_log;
     if (log.end_offset_max() == 0) return;  // first opened: nothing is known of it
-    // A follower may have started anew at its leader's start, and died before it reported that.
+    // A follower may have moved its log to its leader's start, and died before it reported that.
     if (!event.was_clean && event.start_offset == event.end_offset &&
         event.start_offset > log.end_offset() &&
         starts_[moment.header.entity].contains(event.start_offset))

@@ -192,7 +192,8 @@ bool ReplicaHistory::has_all_committed(int32_t node) const {
 }
 
 bool ReplicaHistory::has_safe_copy(int32_t node) const {
-  const bool is_last_leader_gone = decided.is_unclean && has_new_disk(last_leader);
+  const bool is_last_leader_gone =
+      decided.is_unclean && has_new_disk(last_leader) && !has_new_disk(node);
   return std::ranges::any_of(logs_, [&](const auto& log) {
     const bool is_unknown = is_last_leader_gone && doubted_.contains(log.first);
     return log.first != node && !has_new_disk(log.first) && !is_unknown &&

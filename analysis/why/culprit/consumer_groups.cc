@@ -74,6 +74,12 @@ class ConsumerGroupsDetective : public Detective {
     if (response.error_code == Error::kFencedMemberEpoch && was_current)
       suspect(fmt::format("fences {} in group {}, although {} is the epoch that it was given last",
                           name(member.node), request.group_id, member.epoch));
+    // A member that takes too long to release a partition is removed despite its heartbeats.
+    if (response.error_code == Error::kUnknownMemberId && was_current &&
+        member.given == member.reported)
+      suspect(fmt::format(
+          "has removed {} from group {}, although it accepted its heartbeat {} ms ago",
+          name(member.node), request.group_id, (now_ns() - member.answered.time_ns) / 1'000'000));
     if (response.error_code == Error::kNone && request.member_epoch < 0)
       change(group, member.given, {});
     member.coordinator =

@@ -34,7 +34,11 @@ class TransactionsDetective : public Detective {
     }
   }
 
+  void on_received(const wire::EndTxnRequest& request) {
+    ending_.insert({node(), request.producer_id});
+  }
   void on_answered(const wire::EndTxnRequest& request, const wire::EndTxnResponse& response) {
+    if (response.error_code == Error::kNone) ending_.erase({node(), request.producer_id});
     const std::optional<bool> is_commit = outcomes_[request.producer_id];
     const int32_t epoch = epochs_[request.producer_id];
     if (response.error_code == Error::kNone && response.producer_id == request.producer_id &&
@@ -143,6 +147,7 @@ class TransactionsDetective : public Detective {
 
   void on(const TransactionDecided& event) {
     has_coordinators_ = true;
+    judge_abort(event);
     // A replaced coordinator may report an old state.
     if (event.progress != TransactionDecided::kStored &&
         (event.phase == "Ongoing" || event.epoch >= epochs_[event.producer_id]))
@@ -192,6 +197,18 @@ class TransactionsDetective : public Detective {
         !cluster_.has_lost(kTransactionsTopic))
       suspect(fmt::format("fences the producer of {}, although {} is its present epoch", id,
                           known->second));
+  }
+
+  // Only its producer may abort a transaction that has not begun.
+  void judge_abort(const TransactionDecided& event) {
+    if (event.progress == TransactionDecided::kRefused) return;
+    std::string& phase = stored_phases_[{node(), event.producer_id}];
+    if (event.progress != TransactionDecided::kWriting)
+      phase = event.phase;
+    else if (event.phase == "PrepareAbort" && !phase.empty() && phase != "Ongoing" &&
+             has_traffic() && !ending_.contains({node(), event.producer_id}))
+      suspect(fmt::format("aborts a transaction of {} by itself, although its state is {}",
+                          event.id, phase));
   }
 
   void judge_identity(const std::string& id, const auto& response) {
@@ -276,6 +293,8 @@ class TransactionsDetective : public Detective {
   std::set<std::pair<const Exchange*, std::string>> fenced_;  // requests of such transactional.ids
   std::map<std::tuple<ProducerId, int32_t, TopicPartition>, Batches> added_;  // with the epoch
   Batches unread_;  // no follower has fetched them
+  std::map<std::pair<int32_t, ProducerId>, std::string> stored_phases_;  // by node
+  std::set<std::pair<int32_t, ProducerId>> ending_;  // EndTxn has come, and not succeeded yet
   std::map<ProducerId, Written> written_;
   std::map<ProducerId, std::string> phases_;
   std::map<ProducerId, int32_t> epochs_;

@@ -212,7 +212,8 @@ TEST(CulpritInReplicas, is_a_compaction_that_keeps_an_aborted_record_unlisted) {
         run.add(1, LogTransaction{"orders", 0, 7, 0, 0, 1, "aborted"});
         run.add(1, LogCompacted{"orders", 0, 0, 1, {{0, 0, 100}}});
         wire::FetchResponse::Topic::Partition answer{.high_watermark = 1, .last_stable_offset = 1};
-        answer.records = batch_of({Slice::copy_of("v")}, {.producer_id = 7, .transactional = true});
+        answer.records = batch_of({Slice::copy_of("v")},
+                                  {.leader_epoch = 0, .producer_id = 7, .transactional = true});
         if (!is_wrong) answer.aborted_transactions.emplace().push_back({7, 0});
         fetch(run, kClient, {}, answer);
       },

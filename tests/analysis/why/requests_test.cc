@@ -202,7 +202,7 @@ TEST(CulpritInRequests, is_a_consumer_that_skips_a_record) {
         fetch(run, kClient, {},
               {.high_watermark = 1,
                .last_stable_offset = 1,
-               .records = batch_of({Slice::copy_of("v")})});
+               .records = batch_of({Slice::copy_of("v")}, {.leader_epoch = 0})});
         if (is_wrong) run.add(kClient, PassedOver{"orders", 0, 0, 1});
       },
       "shop skips offset 0 of orders-0");
@@ -365,6 +365,42 @@ TEST(CulpritInRequests, is_a_leader_that_finishes_a_record_without_its_acknowled
                               "accepted"});
       },
       "b1 takes offset 1 of orders-0 for accepted");
+}
+
+TEST(CulpritInRequests, is_a_leader_that_takes_a_new_batch_for_a_duplicate) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice batch = batch_of(
+            {Slice()}, {.producer_id = 7, .producer_epoch = 0, .base_sequence = is_wrong ? 5 : 0});
+        wire::ProduceRequest request{
+            .acks = -1, .topic_data = {{.topic_id = kOrders, .partition_data = {{0, batch}}}}};
+        run.ask(kClient, 1, request,
+                {.responses = {{.topic_id = kOrders,
+                                .partition_responses = {
+                                    {.error_code = wire::KafkaError::kDuplicateSequenceNumber}}}}});
+      },
+      "b1 rejects sequence 5 of producer 7 for orders-0 with DUPLICATE_SEQUENCE_NUMBER");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_removes_a_member_which_it_has_just_heard) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        wire::ConsumerGroupHeartbeatRequest request{.group_id = "vans", .member_id = "m"};
+        run.ask(kClient, 1, request, {.member_epoch = 1});
+        run.wait(is_wrong ? 1 : 10);
+        request.member_epoch = 1;
+        run.ask(kClient, 1, request, {.error_code = wire::KafkaError::kUnknownMemberId});
+      },
+      "b1 has removed shop from group vans, although it accepted its heartbeat");
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_aborts_a_transaction_which_has_not_begun) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, TransactionDecided{"till", 7, 0, is_wrong ? "Empty" : "Ongoing", 100, "loaded"});
+        run.add(1, TransactionDecided{"till", 7, 1, "PrepareAbort", 100, "writing"});
+      },
+      "b1 aborts a transaction of till by itself, although its state is Empty");
 }
 
 TEST(CulpritInRequests, is_a_leader_that_does_not_send_an_acquired_record) {

@@ -78,6 +78,21 @@ TEST(Steps, a_fetch_lists_aborted_transactions_and_no_others) {
   EXPECT_TRUE(is_list_wrong("committed", {5}));
 }
 
+TEST(Steps, a_record_that_is_acked_without_an_offset_must_be_in_the_log) {
+  for (const bool is_written : {false, true}) {
+    Story story;
+    story.open();
+    story.send(1);
+    if (is_written) story.append(0);
+    story.client_ack(1, -1);
+    story.reset(0);
+    story.read(is_written ? 1 : 0, 0,
+               is_written ? std::vector<int64_t>{1} : std::vector<int64_t>{});
+    story.read_through(is_written ? 1 : 0);
+    EXPECT_EQ(breach(story, "acked-record-kept").empty(), is_written);
+  }
+}
+
 TEST(Steps, a_follower_does_not_commit_before_its_leader) {
   for (const Offset followers : {2, 3}) {
     Story story(cluster());
