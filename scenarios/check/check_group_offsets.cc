@@ -150,6 +150,9 @@ class CommitsChecker final : public PropertyChecker {
     for (const history::GroupOffset& each : event.offsets)
       judge(moment, {event.group, partition_of(each)}, each.offset, since);
   }
+  void on(const Moment&, const history::OperationAsked& event) {
+    if (event.what == history::OperationAsked::kDeleteTopic) deleted_topics_.insert(event.topic);
+  }
   // The lost records may include commits, and generations, which then restart. Other checkers judge
   // whether that was permitted.
   void on(const Moment& moment, const RecordsLost& lost) {
@@ -202,6 +205,8 @@ class CommitsChecker final : public PropertyChecker {
     if (event.generation < 0) return false;
     if (in_epochs_.contains(event.group))
       return std::ranges::any_of(event.offsets, [&](const history::GroupOffset& each) {
+        // The member may still own the partition of an earlier topic with that name.
+        if (deleted_topics_.contains(each.topic)) return false;
         const auto owner = owners_.find({event.group, partition_of(each)});
         return owner != owners_.end() && owner->second.reader != reader_of(moment) &&
                event.generation < owner->second.generation;
@@ -262,6 +267,7 @@ class CommitsChecker final : public PropertyChecker {
   std::map<std::pair<std::string, std::string>, Member> members_;  // (group, member)
   std::map<std::string, std::vector<Stranger>> strangers_;         // by group
   bool has_lost_transactions_ = false;
+  std::set<std::string> deleted_topics_;
   std::set<int32_t> transactional_;    // nodes that write in transactions
   std::map<EventId, Commit> commits_;  // not answered yet
   std::map<Place, std::vector<Value>> values_;
