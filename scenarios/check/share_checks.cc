@@ -76,12 +76,14 @@ void ShareChecks::on(const Moment&, const history::ShareEnded& event) {
 // Our leaders acquire only offsets of batches that they have read, even in a compacted log.
 void ShareChecks::on(const Moment& moment, const history::ShareHeard& event) {
   const TopicPartition id{event.topic, event.partition};
+  const auto known = queues_.find({event.group, id});
+  if (known == queues_.end()) return;  // real brokers emit no events
   if (event.what == history::ShareHeard::kMissing) {
     ends_.violated(about_record(moment, event.group, id, event.start, "acquired-record-sent",
                                 "a worker has acquired it, but the response does not contain it"));
     return;
   }
-  Queue& queue = queues_[{event.group, id}];
+  Queue& queue = known->second;
   for (Offset offset = event.start; offset < event.end && !has_lost_progress_; ++offset) {
     finished_.count_check();
     if (queue.records[offset].outcome.empty())

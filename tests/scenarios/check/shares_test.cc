@@ -152,6 +152,12 @@ TEST_F(ShareChecksTest, a_worker_may_hear_that_a_record_is_finished_only_if_it_i
   EXPECT_EQ(broken(), "Sg2 ");
 }
 
+TEST_F(ShareChecksTest, what_a_worker_hears_is_not_judged_without_the_events_of_a_leader) {
+  for (const char* what : {"missing", "finished"})
+    checks_.on(at(1), history::ShareHeard{"other", "t", 0, 0, 1, what});
+  EXPECT_EQ(broken(), "");
+}
+
 TEST_F(ShareChecksTest, a_record_that_nobody_works_on_is_found) {
   finish();
   EXPECT_EQ(broken(), "Sg4 ");
