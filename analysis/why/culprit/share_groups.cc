@@ -5,6 +5,7 @@
 
 #include "analysis/why/culprit/suspects.h"
 #include "broker/history/share_reasons.h"
+#include "broker/share/core/record_states.h"
 #include "broker/wire/messages/share_acknowledge.h"
 #include "broker/wire/messages/share_fetch.h"
 
@@ -137,13 +138,12 @@ class ShareGroupsDetective : public Detective {
   std::string unapplied_in(const wire::ShareFetchRequest& request, const TopicPartition& id) {
     if (cluster_.has_lost(kShareStateTopic)) return {};
     const Queue& queue = queues_[{request.group_id.value_or(""), id}];
-    constexpr int8_t kRelease = 2;
+    const std::vector released{static_cast<int8_t>(share::Verdict::kRelease)};
     for (const auto& topic : request.topics) {
       for (const auto& each : topic.partitions) {
         if (id_in(topic, each.partition_index) != id) continue;
         for (const wire::AcknowledgementBatch& batch : each.acknowledgement_batches)
-          if (batch.acknowledge_types != std::vector{kRelease} &&
-              queue.unfinished.contains(batch.last_offset))
+          if (batch.acknowledge_types != released && queue.unfinished.contains(batch.last_offset))
             return fmt::format(
                 "confirms the verdict of {} on offset {} of {}, although that record is not "
                 "finished",

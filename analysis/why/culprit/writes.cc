@@ -148,11 +148,9 @@ class WritesDetective : public Detective {
     const std::string rejects =
         fmt::format("rejects sequence {} of producer {} for {} with {}", batch.base_sequence(),
                     batch.producer_id(), id.to_string(), wire::to_string(error));
-    const auto is_same = [&](const StoredBatch& each) {
-      return each.producer == batch.producer_id() && each.sequence == batch.base_sequence();
-    };
     const std::vector<StoredBatch> last = last_of(batch.producer_id(), log);
-    if (error == Error::kDuplicateSequenceNumber && std::ranges::none_of(last, is_same))
+    if (error == Error::kDuplicateSequenceNumber &&
+        std::ranges::count(last, batch.base_sequence(), &StoredBatch::sequence) == 0)
       return rejects + ", which counts as an ack, although it has not appended that batch";
     if (last.empty() || !batch.has_producer() || last.front().index >= exchange().received_before)
       return {};
