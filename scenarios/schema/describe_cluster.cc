@@ -132,7 +132,7 @@ void describe_cluster(Visitor& v, Cluster& cluster) {
   v.boolean({.name = "whims",
              .doc = "Makes brokers do some work at random times, earlier than necessary: roll a "
                     "segment, flush, write a snapshot, drop a fetch session. Some also load their "
-                    "groups slowly."},
+                    "groups slowly. Whims end with the faults."},
             cluster.whims);
   if (v.begin_object({.name = "cpu", .doc = "The processor of each broker."})) {
     v.ratio({.name = "speed", .doc = "Speed relative to the reference machine."},

@@ -64,6 +64,8 @@ class Node {
 
   // Derives all further draws of the node's processes from this seed.
   void reseed(uint64_t seed) { random_.reseed(seed); }
+  // Makes Random::buggify() return false from now on.
+  void end_whims() { random_.end_whims(); }
 
   // Clock faults. True time is the kernel's.
   void step_wall_clock(Duration by);

@@ -78,6 +78,7 @@ class SimRandom final : public Random {
   uint64_t next(uint64_t stream) override;
   bool buggify(uint64_t stream) override;
   void reseed(uint64_t seed) { seed_ = seed; }
+  void end_whims() { has_whims_ = false; }
   void restart() {
     ++incarnation_;
     counters_.clear();
@@ -86,7 +87,7 @@ class SimRandom final : public Random {
  private:
   uint64_t seed_;
   const int32_t node_;
-  const bool has_whims_;
+  bool has_whims_;
   uint64_t incarnation_ = 0;
   std::map<uint64_t, uint64_t> counters_;
 };

@@ -164,6 +164,7 @@ void World::heal() {
     machine->down_until = kernel_.now();
     start_when_due(*machine);
     machine->node.set_wall_clock_right();
+    machine->node.end_whims();
   }
   for (const std::unique_ptr<Active>& active : faults_)
     if (active->has_begun && !active->has_ended) end(*active);
