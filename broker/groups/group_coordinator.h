@@ -108,6 +108,9 @@ class GroupCoordinator {
   // Checks whether a member may read the group's offsets in this epoch.
   Error check_fetch(const std::string& group, const std::optional<std::string>& member_id,
                     int32_t epoch) const;
+  // Returns kNone if no other broker had replaced this coordinator at the time of the call. To find
+  // out, it commits a record without effect. Earlier writes are complete by then, too.
+  Task<Error> confirm_leadership(std::string group);
   // Returns one error for each offset, in their order.
   Task<std::vector<Error>> commit(std::string group, OffsetCommit commit);
   // stage() commits offsets inside a transaction: they take effect when it commits. Returns errors

@@ -56,6 +56,19 @@ Task<std::vector<wire::KafkaError>> GroupCoordinator::commit(std::string group,
   co_return errors;
 }
 
+// The record deletes the offset of a topic that cannot exist. A timeout is reported as in Kafka
+// (KAFKA-17267), so that the client looks for the coordinator again.
+Task<wire::KafkaError> GroupCoordinator::confirm_leadership(std::string group) {
+  if (!rules_.classic.confirm_stable_offsets) co_return check_group(group);
+  Error error = check_write(group);
+  if (error == Error::kNone) {
+    ShardWrite to_write;
+    to_write.records.push_back(offset_record(group, OffsetKey{}, std::nullopt));
+    error = co_await write_and_wait(group, std::move(to_write));
+  }
+  co_return error == Error::kCoordinatorNotAvailable ? Error::kNotCoordinator : error;
+}
+
 void GroupCoordinator::forget_unused(const std::string& group) {
   const Group* found = find(group);
   if (found == nullptr || !found->state.members.empty() || !found->state.promised_ids.empty())

@@ -75,6 +75,7 @@ constexpr Rule kRules[] = {
     {"replace_lost_markers", &Coordinating::replace_lost_markers},
     {"load_committed_only", &Coordinating::load_committed_only},
     {"load_committed_only", &Grouping::load_committed_only},
+    {"confirm_stable_offsets", &Grouping::confirm_stable_offsets},
     {"first_batch_goes_alone", &Asking::first_batch_goes_alone},
     {"retries_keep_order", &Asking::retries_keep_order},
     {"give_up_batch_in_doubt", &Asking::give_up_batch_in_doubt},
@@ -159,13 +160,14 @@ constexpr const char* kLackedByKafka[] = {
     "give_up_batch_in_doubt",            // TransactionManager resends it under a new epoch
     "admit_after_clean_stop",            // ClusterControlManager still counts the old session
     "stop_without_controllers",          // BrokerServer waits up to five minutes
-    "lead_only_with_copy",    // ReplicationControlManager elects the last leader, new disk or not
-    "prefer_old_copies",      // PartitionChangeBuilder takes the first live replica
-    "fence_without_delay",    // QuorumController looks for silent brokers at intervals
-    "replace_lost_markers",   // waits for `kafka-transactions abort` (KIP-664, KAFKA-20716)
-    "load_committed_only",    // both coordinators act on what is in their log, committed or not
-    "time_outlives_restart",  // each new owner of a window starts again (KAFKA-20099)
-    "skip_lowered_features",  // FeatureControlManager throws when it replays an unknown level
+    "lead_only_with_copy",     // ReplicationControlManager elects the last leader, new disk or not
+    "prefer_old_copies",       // PartitionChangeBuilder takes the first live replica
+    "fence_without_delay",     // QuorumController looks for silent brokers at intervals
+    "replace_lost_markers",    // waits for `kafka-transactions abort` (KIP-664, KAFKA-20716)
+    "load_committed_only",     // both coordinators act on what is in their log, committed or not
+    "confirm_stable_offsets",  // GroupCoordinatorService waits only for writes in progress
+    "time_outlives_restart",   // each new owner of a window starts again (KAFKA-20099)
+    "skip_lowered_features",   // FeatureControlManager throws when it replays an unknown level
 };
 constexpr const char* kLackedByKafka41[] = {
     "remember_leader_that_goes",  // PartitionChangeBuilder does so only when the ISR becomes empty

@@ -73,6 +73,8 @@ constexpr Word kRules[] = {
     {"isolate_failed_disk", "A broker goes on if one of its several disks fails."},
     {"load_committed_only",
      "A new coordinator of groups or transactions waits until all of its log is committed."},
+    {"confirm_stable_offsets",
+     "A group coordinator makes sure that it has no successor before it returns stable offsets."},
     {"first_batch_goes_alone", "A producer waits for the ack of its first batch (B72)."},
     {"retries_keep_order", "Resent batches keep their order (B72)."},
     {"give_up_batch_in_doubt",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The safety rules of a classic group, one switch each (D3). All are on, and Kafka has all but
-// the last. A test or a museum entry switches one off and names the property that must then break.
+// The safety rules of a classic group, one switch each (D3). All are on, and Kafka lacks the
+// last two. A test or a museum entry switches one off and names the property that must then break.
 #pragma once
 
 namespace faultline::groups {
@@ -23,6 +23,9 @@ struct GroupRules {
   // A new coordinator returns offsets only when its whole log is committed. Otherwise it returns
   // them as of its high watermark, which may be behind commits that were acknowledged.
   bool load_committed_only = true;
+  // A coordinator commits a write before it returns stable offsets. Otherwise one that was replaced
+  // without knowing it returns old offsets, and a processor handles records twice.
+  bool confirm_stable_offsets = true;
 
   bool operator==(const GroupRules&) const = default;
 };

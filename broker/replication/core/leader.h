@@ -42,6 +42,7 @@ struct LeaderState {
   bool operator==(const LeaderState&) const = default;
   // Returns all replicas that are in the ISR or may be.
   std::vector<int32_t> maximal_isr() const;
+  bool is_under_min_isr() const { return static_cast<int32_t>(isr.size()) < min_isr; }
 };
 
 // The state of the partition in the metadata. Sets are in any order.

@@ -79,7 +79,9 @@ Group answer_group(BrokerContext& broker, const OffsetFetchRequest::Group& asked
 
 // KIP-447: a consumer that takes over from a transactional one must wait until the outcome of the
 // pending transaction is known.
-void hide_unstable(BrokerContext& broker, Group& answers) {
+// Returns whether it has hidden an offset.
+bool hide_unstable(BrokerContext& broker, Group& answers) {
+  bool has_hidden = false;
   for (Group::Topic& topic : answers.topics) {
     for (Group::Topic::Partition& partition : topic.partitions) {
       const groups::OffsetKey key{topic.name, partition.partition_index};
@@ -88,8 +90,36 @@ void hide_unstable(BrokerContext& broker, Group& answers) {
       partition.committed_offset = -1;
       partition.committed_leader_epoch = -1;
       partition.metadata = "";
+      has_hidden = true;
     }
   }
+  return has_hidden;
+}
+
+// Returns whether a write would show that this broker is still the coordinator. An only replica has
+// no successor. With too few in-sync replicas nothing commits, and offsets stay readable as in
+// Kafka.
+bool can_confirm(BrokerContext& broker, const std::string& group) {
+  const int32_t index = groups::partition_of_group(group, broker.groups.config().partitions);
+  const Partition* partition = broker.replicas.find(metadata::kOffsetsTopicName, index);
+  return partition != nullptr && !partition->leader.followers.empty() &&
+         !partition->leader.is_under_min_isr();
+}
+
+Task<Group> answer_stable(BrokerContext& broker, const OffsetFetchRequest::Group* asked,
+                          bool has_ids) {
+  Group answers = answer_group(broker, *asked, has_ids);
+  const bool is_refused = hide_unstable(broker, answers) || answers.error_code != KafkaError::kNone;
+  if (is_refused || !can_confirm(broker, asked->group_id)) co_return answers;
+  const KafkaError error = co_await broker.groups.confirm_leadership(asked->group_id);
+  if (error != KafkaError::kNone) {
+    answers.topics.clear();
+    answers.error_code = error;
+    co_return answers;
+  }
+  answers = answer_group(broker, *asked, has_ids);
+  hide_unstable(broker, answers);
+  co_return answers;
 }
 
 // Returns the only group of a request below version 8.
@@ -129,16 +159,17 @@ OffsetFetchResponse old_response(Group group, const OffsetFetchRequest& request,
 
 Task<OffsetFetchResponse> handle_offset_fetch(BrokerContext& broker, RequestInfo info,
                                               OffsetFetchRequest request) {
-  if (info.version < 8) {
-    Group group = answer_group(broker, only_group(request), false);
-    if (request.require_stable) hide_unstable(broker, group);
-    co_return old_response(std::move(group), request, info.version);
-  }
+  if (info.version < 8) request.groups = {only_group(request)};
+  const bool has_ids = info.version >= 10;
   OffsetFetchResponse response;
-  for (const OffsetFetchRequest::Group& group : request.groups)
-    response.groups.push_back(answer_group(broker, group, info.version >= 10));
-  if (request.require_stable)
-    for (Group& group : response.groups) hide_unstable(broker, group);
+  for (const OffsetFetchRequest::Group& group : request.groups) {
+    if (request.require_stable)
+      response.groups.push_back(co_await answer_stable(broker, &group, has_ids));
+    else
+      response.groups.push_back(answer_group(broker, group, has_ids));
+  }
+  if (info.version < 8)
+    co_return old_response(std::move(response.groups.front()), request, info.version);
   co_return response;
 }
 

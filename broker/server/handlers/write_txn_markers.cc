@@ -45,13 +45,6 @@ bool settle_marker(BrokerContext&, const Written& marker) {
   return is_settled;
 }
 
-// As in Kafka, a marker is rejected if replicas are missing: waiting for them would delay the
-// markers of others.
-bool lacks_replicas(const Partition& partition) {
-  const replication::LeaderState& leader = partition.leader;
-  return static_cast<int32_t>(leader.isr.size()) < leader.min_isr;
-}
-
 // Returns whether the same marker was written before, and its coordinator does not know yet that it
 // is done.
 bool is_written(const Partition& partition, const coordinator::TransactionPart& part) {
@@ -137,7 +130,8 @@ Task<KafkaError> begin_marker(BrokerContext& broker, const std::string* topic,
   if (broker.env.clock.now() >= begun->deadline) co_return KafkaError::kRequestTimedOut;
   const PartitionLookup lookup = find_leader(broker, *topic, answer->partition_index);
   if (lookup.partition == nullptr) co_return lookup.error;
-  if (lacks_replicas(*lookup.partition)) co_return KafkaError::kNotEnoughReplicas;
+  // As in Kafka. Waiting for the missing replicas would delay the markers of others.
+  if (lookup.partition->leader.is_under_min_isr()) co_return KafkaError::kNotEnoughReplicas;
   if (*topic == metadata::kOffsetsTopicName) {
     begun->to_groups.spawn(write_to_groups(&broker, part, answer));
     co_return KafkaError::kNone;

@@ -25,7 +25,7 @@ bool is_under_replicated(const Partition& partition) {
   return isr_size(partition) < replica_count(partition);
 }
 bool is_under_min_isr(const Partition& partition) {
-  return partition.leads && isr_size(partition) < partition.leader.min_isr;
+  return partition.leads && partition.leader.is_under_min_isr();
 }
 bool is_at_min_isr(const Partition& partition) {
   return partition.leads && isr_size(partition) == partition.leader.min_isr;

@@ -77,18 +77,18 @@ INSTANTIATE_TEST_SUITE_P(
 TEST(ShippedSeeds, that_once_failed_end_as_expected) {
   const std::pair<const char*, std::vector<int>> kSeeds[] = {
       {"swarm-everything",
-       {1028,     1081,     1084,     1085,     1216,     50537,    12250097, 12250380,
-        12250524, 12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446,
-        12270717, 12290315, 12290621, 12300291, 12300427, 12400096, 12400468, 12400858,
-        12401046, 12501116, 12600287, 12701090, 12800661, 12800693, 13000174, 13000179,
-        13100693, 13100887, 13200013, 13200758, 13201105, 13400422, 13500253, 13700362}},
+       {1028,     1081,     1084,     1085,     1216,     50537,    12250097, 12250380, 12250524,
+        12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446, 12270717, 12290315,
+        12290621, 12300291, 12300427, 12400096, 12400468, 12400858, 12401046, 12501116, 12600287,
+        12701090, 12800661, 12800693, 13000174, 13000179, 13100693, 13100887, 13200013, 13200758,
+        13201105, 13400422, 13500253, 13700362, 13700230}},
       {"failover-storm",
        {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804, 12270056,
         12270168, 12270431, 12270575, 12270587, 12270620, 12280556, 12281207, 12500066, 12500200,
         12500490, 12601249, 12700427, 12800578, 13100010, 13400385, 13400461}},
       {"cluster-swarm",
-       {1023, 13400045, 200012, 200448, 200536, 200671, 200837, 201162, 202080, 202720, 203346,
-        203803, 203807, 204407, 206194, 208953, 12250052, 12260134, 12700096}},
+       {1023,   13400045, 200012, 200448, 200536, 200671, 200837,   201162,   202080,   202720,
+        203346, 203803,   203807, 204407, 206194, 208953, 12250052, 12260134, 12700096, 13700069}},
       {"cluster-changes", {2, 73, 78, 108, 119}},
       {"exactly-once", {1018, 1024, 1076, 1439, 2060, 2112, 2185, 12600084}},
       {"compaction-under-fire", {2594, 12270038}},
@@ -111,6 +111,14 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
 TEST(ShippedSeeds, name_the_nodes_of_the_cluster_that_they_draw) {
   const Captured captured = faultline({"run", shipped("cluster-swarm"), "--seed", "12250052"});
   EXPECT_TRUE(captured.out.contains("read_error          b6")) << captured.out;
+}
+
+// In this seed, a processor aborts and asks a coordinator that was cut off where to go on.
+TEST(ScenarioMutants, a_replaced_coordinator_that_returns_offsets_breaks_exactly_once) {
+  const Captured captured = faultline({"run", shipped("swarm-everything"), "--seed", "13700230",
+                                       "--set", R"(rules_off=["confirm_stable_offsets"])"});
+  EXPECT_EQ(captured.exit, Exit::kViolated);
+  EXPECT_TRUE(captured.out.contains("exactly once (T3)")) << captured.out;
 }
 
 // Without the two rules about failed fsyncs, each seed must lose records.

@@ -270,6 +270,32 @@ TEST_F(GroupCoordinatorTest, offsets_are_returned_only_when_all_of_them_are_comm
   }
 }
 
+// The followers of a coordinator that was replaced fetch from its successor, so nothing commits.
+TEST_F(GroupCoordinatorTest, leadership_is_confirmed_only_by_a_committed_write) {
+  const int32_t partition = partition_of_group("g", kPartitions);
+  lead(partition);
+  ASSERT_EQ(commit("g", 7), Error::kNone);
+  const auto confirm = [this] {
+    std::optional<Error> answer;
+    clients_.spawn(store_result(coordinator_->confirm_leadership("g"), &answer));
+    run();
+    timers.advance_to(clock.now() + seconds(5));
+    run();
+    return answer;
+  };
+  EXPECT_EQ(confirm(), Error::kNone);
+  start({});
+  lead(partition);
+  EXPECT_EQ(coordinator_->offsets_of("g")->size(), 1U);
+  EXPECT_EQ(committed("g"), 7);
+  commits_at_once_ = false;
+  EXPECT_EQ(confirm(), Error::kNotCoordinator);
+  start({.classic = {.confirm_stable_offsets = false}, .consumer = {}});
+  log_of(partition).set_high_watermark(log_of(partition).log_end_offset());
+  lead(partition);
+  EXPECT_EQ(confirm(), Error::kNone) << "as in Apache Kafka";
+}
+
 TEST_F(GroupCoordinatorTest, nothing_is_queued_while_nothing_can_be_written) {
   commits_at_once_ = false;
   const int32_t partition = partition_of_group("g", kPartitions);
