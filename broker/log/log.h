@@ -138,6 +138,9 @@ class Log : public LogState {
   Task<Result<void>> load_aborted(Segment* segment);
   // log_cut.cc
   Task<Result<void>> truncate_in_turn(Offset offset);
+  // Deletes some of the expired segments. Returns their number.
+  Task<Result<size_t>> delete_oldest_segments();
+  Task<Result<void>> remove_head(size_t count);
   Task<Result<std::vector<SegmentFacts>>> segment_facts();
   void move_log_start(Offset offset);
   Task<Result<std::vector<FinishedSegment>>> finished_segments();

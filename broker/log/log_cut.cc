@@ -10,6 +10,12 @@
 #include "broker/log/whole_file.h"
 
 namespace faultline::log {
+namespace {
+
+// Appends wait while segments are deleted, and each deletion may take an fsync.
+constexpr size_t kDeletionsInTurn = 16;
+
+}  // namespace
 
 Task<Result<void>> Log::truncate_to(Offset offset) {
   CO_TRY_ASSIGN(const Mutex::Guard writing, co_await writing_.lock());
@@ -94,6 +100,15 @@ Task<Result<int>> Log::delete_old_segments() {
     if (!read && read.error().code == ErrorCode::kCancelled)
       co_return std::unexpected(read.error());
   }
+  size_t deleted = 0;
+  while (true) {
+    CO_TRY_ASSIGN(const size_t count, co_await delete_oldest_segments());
+    deleted += count;
+    if (count < kDeletionsInTurn) co_return static_cast<int>(deleted);
+  }
+}
+
+Task<Result<size_t>> Log::delete_oldest_segments() {
   CO_TRY_ASSIGN(const Mutex::Guard writing, co_await writing_.lock());
   CO_TRY(check_usable());
   const SegmentList::Pin pin(segments_);
@@ -106,7 +121,8 @@ Task<Result<int>> Log::delete_old_segments() {
   input.high_watermark = high_watermark_;
   input.log_start_offset = log_start_offset_;
   input.now_ms = retention_clock_.now_ms();
-  const RetentionChoice choice = choose_deletable(input, rules_.storage);
+  RetentionChoice choice = choose_deletable(input, rules_.storage);
+  choice.count = std::min(choice.count, kDeletionsInTurn);
   if (choice.count == 0) co_return 0;
   // A log always needs a segment to append to.
   if (choice.count == input.segments.size()) {
@@ -125,14 +141,25 @@ Task<Result<int>> Log::delete_old_segments() {
   tracer_->tell<history::LogStartMoved>(start_offset, std::string(to_string(choice.reason)),
                                         input.retention_ms, input.retention_bytes, bytes_left);
   move_log_start(start_offset);
-  const Result<void> removed = co_await remove_segments(0, choice.count);
+  const Result<void> removed = co_await remove_head(choice.count);
   if (!removed) co_return std::unexpected(fence(removed.error(), "delete"));
   // Remove epochs only after the segments that contain them. Otherwise a crash could bring back
   // records without an epoch.
-  const Result<void> synced = co_await sync_names(env_.disk, rules_.storage, directory());
-  if (!synced) co_return std::unexpected(fence(synced.error(), "delete"));
   if (epochs_.truncate_from_start(segments_.first().base_offset())) has_unwritten_epochs_ = true;
-  co_return static_cast<int>(choice.count);
+  co_return choice.count;
+}
+
+// A power loss may undo any of the removals that are not synced. If it left a hole, recovery would
+// end the log there, and give up the flushed records behind it.
+Task<Result<void>> Log::remove_head(size_t count) {
+  const std::vector<Segment*> removed = segments_.remove(0, count);
+  for (Segment* const segment : removed) {
+    std::vector<Segment*> one = {segment};
+    CO_TRY(co_await remove_files(std::move(one)));
+    if (rules_.storage.end_log_at_hole || segment == removed.back())
+      CO_TRY(co_await sync_names(env_.disk, rules_.storage, directory()));
+  }
+  co_return Result<void>{};
 }
 
 Task<Result<void>> Log::delete_records_before(Offset offset) {

@@ -70,6 +70,8 @@ class LogState {
 
   std::unique_ptr<Segment> make_segment(Offset base_offset);
   Task<Result<void>> remove_segments(size_t from, size_t to);  // requires a live Pin
+  // Removes the files of segments that are not in the list any more.
+  Task<Result<void>> remove_files(std::vector<Segment*> removed);
   // Removes all records. The next record gets `offset`.
   Task<Result<void>> reset_to(Offset offset);
 
@@ -109,9 +111,6 @@ class LogState {
   bool has_unwritten_epochs_ = false;
   bool is_fenced_ = false;
   bool has_disk_error_ = false;
-
- private:
-  Task<Result<void>> remove_files(std::vector<Segment*> removed);
 };
 
 }  // namespace faultline::log

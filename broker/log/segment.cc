@@ -170,6 +170,9 @@ Task<Result<void>> Segment::sync_records() {
 }
 
 Task<Result<void>> Segment::write_index_file(FileKind kind, Slice content) {
+  if (is_repairing_indexes_)
+    co_return co_await replace_file(disk_, StorageRules{}, options_.directory,
+                                    file_name(state_.base_offset, kind), std::move(content));
   const std::string name = path(kind);
   CO_TRY_ASSIGN(std::unique_ptr<File> file, co_await disk_.open(name, OpenMode::kCreate));
   if (file->size() > content.size()) CO_TRY(co_await file->truncate(content.size()));
@@ -185,15 +188,17 @@ Task<Result<void>> Segment::write_index_file(FileKind kind, Slice content) {
 Task<Result<void>> Segment::write_indexes() {
   if (!needs_index_files()) co_return Result<void>{};
   state_.time_index.append(state_.largest.timestamp_ms, state_.largest.relative_offset);
-  CO_TRY(co_await write_index_file(FileKind::kOffsetIndex, state_.offset_index.encode()));
-  CO_TRY(co_await write_index_file(FileKind::kTimeIndex, state_.time_index.encode()));
+  // This one comes first: if the others are there, a missing one means that nothing was aborted.
   if (!state_.aborted.empty()) {
     Slice content = encode_transaction_index(state_.aborted);
     CO_TRY(co_await write_index_file(FileKind::kTransactionIndex, std::move(content)));
   } else if (may_have_aborted) {  // the existing file was invalid
     CO_TRY(co_await remove_file(FileKind::kTransactionIndex));
   }
+  CO_TRY(co_await write_index_file(FileKind::kOffsetIndex, state_.offset_index.encode()));
+  CO_TRY(co_await write_index_file(FileKind::kTimeIndex, state_.time_index.encode()));
   has_index_files_ = true;
+  is_repairing_indexes_ = false;
   co_return Result<void>{};
 }
 
@@ -413,6 +418,7 @@ Task<Result<void>> Segment::load_indexes_unmarked() {
   state_ = std::move(loaded);
   has_indexes_ = true;
   has_index_files_ = is_valid && !state_.lacks_aborted;
+  is_repairing_indexes_ = !has_index_files_;
   co_return Result<void>{};
 }
 

@@ -153,6 +153,9 @@ class Segment {
   bool has_indexes_ = true;       // if false, they are only in their files
   bool has_index_files_ = false;  // the index files exist and match
   bool was_used_ = false;         // indexes were used since the last drop_unused_indexes()
+  // The index files were missing or invalid. No recovery will scan the segment after a crash, so
+  // they must not be left half written.
+  bool is_repairing_indexes_ = false;
 };
 
 }  // namespace faultline::log

@@ -21,6 +21,31 @@ TEST_F(LogRestartTest, a_start_never_finds_the_high_watermark_before_the_log_sta
   EXPECT_EQ(open(options)->high_watermark(), 3);
 }
 
+// The checkpoint of the recovery point is old, so a hole in the log would look like lost writes.
+TEST_F(LogRestartTest, a_power_loss_during_retention_costs_no_flushed_record) {
+  constexpr int kRecords = 22;  // a segment each: more than are deleted in one turn
+  LogOptions options = Storage::options();
+  options.config.segment_bytes = 500;
+  options.config.retention_bytes = 1000;
+  options.was_clean = false;
+  bool was_whole = false;
+  for (uint64_t dies_at = 1; !was_whole; ++dies_at) {
+    ASSERT_LT(dies_at, 2000u);
+    options.directory = fmt::format("data/t-{}", dies_at);
+    auto log = open(options);
+    for (int i = 0; i < kRecords; ++i) append(*log, {.value_size = 400});
+    ASSERT_TRUE(storage.run(log->flush()));
+    storage.disk.die_at(storage.disk.op_count() + dies_at, dies_at);
+    was_whole = storage.run_or_die(log->delete_old_segments()).has_value();
+    log.reset();
+    storage.disk.lose_power(dies_at, false);
+    log = open(options);
+    ASSERT_EQ(log->log_end_offset(), kRecords) << "operation " << dies_at;
+    ASSERT_EQ(std::ssize(read_all(storage, *log)), kRecords - log->log_start_offset());
+    ASSERT_TRUE(!was_whole || log->log_start_offset() == kRecords - 3);
+  }
+}
+
 TEST_F(LogRestartTest, batches_larger_than_a_chunk_are_recovered_and_read) {
   LogOptions options = Storage::options();
   options.config.index_interval_bytes = 100;
