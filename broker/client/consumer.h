@@ -168,6 +168,8 @@ class Consumer final : private GroupReader {
   // something happens earlier.
   Instant ask_brokers();
   Asked next_question(const TopicPartition& id, const Assigned& assigned) const;
+  Asked question_to(const PartitionLeader& leader, const Assigned& assigned) const;
+  void add_to_fetches(const std::vector<TopicPartition>& ids, std::vector<Asked>& parts) const;
   Task<void> ask(std::vector<Asked> parts);
   Task<Result<void>> find_leaders(std::span<const Asked> parts);
   // `parts` must stay valid until the task ends; all have the same leader.

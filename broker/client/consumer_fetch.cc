@@ -35,6 +35,7 @@ Instant Consumer::ask_brokers() {
       not_now.insert(found->second.fetched->asked.leader);
   }
   std::vector<Asked> parts;
+  std::vector<TopicPartition> looked_up;  // although they have not failed
   const Instant now = env_.clock.now();
   for (const auto& [id, assigned] : assigned_) {
     if (assigned.fetched || (assigned.is_paused && assigned.position)) continue;
@@ -43,10 +44,12 @@ Instant Consumer::ask_brokers() {
       continue;
     }
     Asked part = next_question(id, assigned);
+    if (part.leader == kAnyBroker && assigned.failures == 0) looked_up.push_back(id);
     if (not_now.contains(part.leader)) continue;
     part.id = id;
     parts.push_back(std::move(part));
   }
+  add_to_fetches(looked_up, parts);
   order_by_leader(parts, [](const Asked& part) -> const TopicPartition& { return part.id; });
   for (std::span<Asked> rest(parts); !rest.empty();) {
     const std::span<Asked> of_one = first_leader_of(rest);
@@ -60,6 +63,23 @@ Instant Consumer::ask_brokers() {
     scope_.spawn(ask(std::move(question)));
   }
   return lookup_due_ > now ? std::min(next, lookup_due_) : next;
+}
+
+// A fetch may occupy a leader until the metadata has expired again. So a partition must not miss it
+// because of a lookup.
+void Consumer::add_to_fetches(const std::vector<TopicPartition>& ids,
+                              std::vector<Asked>& parts) const {
+  if (ids.empty()) return;
+  std::set<int32_t> leaders;
+  for (const Asked& part : parts) leaders.insert(part.leader);
+  for (const TopicPartition& id : ids) {
+    const PartitionLeader* const known = cluster_.last_known_leader(id.topic, id.partition);
+    if (known == nullptr) continue;
+    Asked part = question_to(*known, assigned_.at(id));
+    if (part.is_in_doubt || !leaders.contains(part.leader)) continue;
+    part.id = id;
+    parts.push_back(std::move(part));
+  }
 }
 
 // Returns what to ask about the partition. Leaves `id` empty, because most questions are not sent.
@@ -77,11 +97,17 @@ Consumer::Asked Consumer::next_question(const TopicPartition& id, const Assigned
     part.leader = asks_group ? kItsGroup : kAnyBroker;
     return part;
   }
-  part.leader = known->broker_id;
-  part.leader_epoch = known->leader_epoch;
+  return question_to(*known, assigned);
+}
+
+Consumer::Asked Consumer::question_to(const PartitionLeader& leader,
+                                      const Assigned& assigned) const {
+  Asked part{.id = {}, .course = assigned.course, .offset = assigned.position};
+  part.leader = leader.broker_id;
+  part.leader_epoch = leader.leader_epoch;
   const bool has_read = assigned.position_epoch >= 0;
   part.is_in_doubt =
-      !assigned.position || (has_read && assigned.validated_epoch < known->leader_epoch);
+      !assigned.position || (has_read && assigned.validated_epoch < leader.leader_epoch);
   const bool has_nearest = assigned.nearest >= 0 && env_.clock.now() < assigned.nearest_until;
   if (has_nearest && !part.is_in_doubt) part.leader = assigned.nearest;
   return part;
