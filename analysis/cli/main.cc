@@ -1,19 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // The `faultline` program.
+#include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <string>
 #include <vector>
 
 #include "analysis/cli/verbs.h"
 
-int main(int argc, char** argv) {
-  using namespace faultline::cli;
-  const Console console = Console::of_process();
+namespace {
+
+using namespace faultline::cli;
+
+// main() catches nothing, so that the report of a crashed run can show where the exception arose.
+void on_terminate() {
   try {
-    const std::vector<std::string> arguments(argv + 1, argv + argc);
-    return static_cast<int>(run_command_line(arguments, console));
+    if (const std::exception_ptr thrown = std::current_exception()) std::rethrow_exception(thrown);
   } catch (const std::exception& error) {
-    console.complain(std::string("faultline: a bug in this program: ") + error.what() + "\n");
-    return static_cast<int>(Exit::kToolBug);
+    Console::of_process().complain(std::string("faultline: a bug in this program: ") +
+                                   error.what() + "\n");
+    std::fflush(nullptr);
+    std::_Exit(static_cast<int>(Exit::kToolBug));
   }
+  std::abort();
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  std::set_terminate(on_terminate);
+  const std::vector<std::string> arguments(argv + 1, argv + argc);
+  return static_cast<int>(run_command_line(arguments, Console::of_process()));
 }

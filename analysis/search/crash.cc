@@ -28,6 +28,7 @@ std::string crash_text(const Crash& crash, size_t columns) {
   const sim::EventLog& events = crash.run.events;
   std::string text = fmt::format("CRASHED   {}  seed {}  at {}\n  {}\n", crash.run.info.scenario,
                                  crash.run.info.seed, seconds_of_last(events), crash.what);
+  for (const std::string& caller : crash.callers) text += "    in " + caller + "\n";
   if (events.size() > 0) text += "  the last events before it:\n";
   const sim::EventPrinter printer(crash.run);
   for (uint64_t index = first_shown(events); index < events.end_index(); ++index) {
@@ -44,10 +45,14 @@ std::string crash_json(const Crash& crash) {
   std::string lines;
   for (uint64_t index = first_shown(events); index < events.end_index(); ++index)
     lines += (lines.empty() ? "" : ",") + printer.json(index, events.at(index));
-  return fmt::format(R"({{"scenario":{},"seed":{},"crash":{{"what":{},"events":[{}]}}}})"
-                     "\n",
-                     scenarios::json_quoted(crash.run.info.scenario), crash.run.info.seed,
-                     scenarios::json_quoted(crash.what), lines);
+  std::string callers;
+  for (const std::string& caller : crash.callers)
+    callers += (callers.empty() ? "" : ",") + scenarios::json_quoted(caller);
+  return fmt::format(
+      R"({{"scenario":{},"seed":{},"crash":{{"what":{},"events":[{}],"callers":[{}]}}}})"
+      "\n",
+      scenarios::json_quoted(crash.run.info.scenario), crash.run.info.seed,
+      scenarios::json_quoted(crash.what), lines, callers);
 }
 
 std::string repeat_crash(const scenarios::Scenario& scenario, const scenarios::RunOptions& options,

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "scenarios/run/simulation.h"
 #include "sim/trace/run_file.h"
@@ -16,6 +17,7 @@ struct Crash {
   static constexpr uint64_t kEventsShown = 12;
 
   std::string what;  // "broker/log/log.cc:12: assertion failed: end <= limit (5 and 4)"
+  std::vector<std::string> callers;  // see call_stack()
   // The newest events of brokers and machines. Has no other part of the run.
   sim::RunFile run;
 };
@@ -24,7 +26,8 @@ std::string crash_text(const Crash& crash, size_t columns);
 std::string crash_json(const Crash& crash);  // one object with a line break
 
 // Runs a scenario like run_scenario(). If the run crashes, calls `report` and ends the process with
-// the exit code 70. Only one run of a process can be watched at a time.
+// the exit code 70. Only one run of a process can be watched at a time. An exception counts as a
+// crash if no caller catches it.
 scenarios::RunResult run_watched(const scenarios::Scenario& scenario,
                                  const scenarios::RunOptions& options,
                                  std::function<void(const Crash&)> report);

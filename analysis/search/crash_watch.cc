@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/search/call_stack.h"
 #include "analysis/search/crash.h"
 #include "broker/base/assert.h"
 #include "broker/base/last_assertion.h"
@@ -67,6 +68,7 @@ class Watch final : public sim::EventObserver {
   }
 
   ~Watch() {
+    std::set_terminate(terminate_before_);
     for (size_t i = 0; i < kDeadly.size(); ++i) ::sigaction(kDeadly[i], &before_[i], nullptr);
     ::sigaltstack(&stack_before_, nullptr);
     watch = nullptr;
@@ -80,13 +82,25 @@ class Watch final : public sim::EventObserver {
     if (next_ != nullptr) next_->on_event(event);
   }
 
+ private:
   [[noreturn]] void end(std::string what) {
     crash_.what = std::move(what);
+    crash_.callers = call_stack();
     report_(crash_);
     std::_Exit(kExitCode);
   }
 
- private:
+  // Unlike a catch block, this still runs on top of the function that has thrown.
+  static void on_terminate() {
+    try {
+      if (const std::exception_ptr thrown = std::current_exception())
+        std::rethrow_exception(thrown);
+    } catch (const std::exception& error) {
+      watch->end(std::string("exception: ") + error.what());
+    }
+    std::abort();
+  }
+
   // Does more than a handler may in general. The process is lost anyway, and a second signal ends
   // it at once.
   static void on_signal(int signal) {
@@ -101,6 +115,7 @@ class Watch final : public sim::EventObserver {
 
   sim::EventObserver* const next_;
   const std::function<void(const Crash&)> report_;
+  const std::terminate_handler terminate_before_ = std::set_terminate(on_terminate);
   Crash crash_;
   std::vector<char> stack_ = std::vector<char>(size_t{1} << 20);
   stack_t stack_before_ = {};
@@ -115,11 +130,7 @@ scenarios::RunResult run_watched(const scenarios::Scenario& scenario,
   Watch watch(scenario, options, std::move(report));
   scenarios::RunOptions watched = options;
   watched.observer = &watch;
-  try {
-    return scenarios::run_scenario(scenario, watched);
-  } catch (const std::exception& error) {
-    watch.end(std::string("exception: ") + error.what());
-  }
+  return scenarios::run_scenario(scenario, watched);
 }
 
 }  // namespace faultline::search

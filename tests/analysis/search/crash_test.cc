@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstdio>
 #include <stdexcept>
+#include <thread>
 
 #include <gtest/gtest.h>
 
@@ -50,11 +51,28 @@ TEST(Crash, a_failed_assertion_is_reported_with_the_last_events) {
 }
 
 TEST(Crash, so_are_an_exception_and_a_signal) {
-  EXPECT_EXIT(run_and_report([] { throw std::out_of_range("no such partition"); }),
-              testing::ExitedWithCode(70), "no such partition(.|\n)*node.crashed");
+  // In a thread, because the test would catch the exception.
+  const auto throw_in_run = [] {
+    run_and_report([] { throw std::out_of_range("no such partition"); });
+  };
+  EXPECT_EXIT(std::thread(throw_in_run).join(), testing::ExitedWithCode(70),
+              "no such partition(.|\n)*node.crashed");
   EXPECT_EXIT(run_and_report([] { std::raise(SIGSEGV); }), testing::ExitedWithCode(70),
               "signal 11 (.|\n)*node.crashed");
 }
+
+#ifdef __linux__
+[[gnu::noinline]] void lose_the_way() {
+  std::raise(SIGSEGV);
+  std::abort();
+}
+
+TEST(Crash, names_the_function_in_which_it_happens) {
+  if (std::system("addr2line --version > /dev/null") != 0) GTEST_SKIP() << "addr2line is missing";
+  EXPECT_EXIT(run_and_report(lose_the_way), testing::ExitedWithCode(70),
+              "signal 11 [^\n]*\n    in [^\n]*lose_the_way");
+}
+#endif
 
 TEST(Crash, json_has_the_reason_and_the_events) {
   EXPECT_EXIT(run_and_report([] { ASSERT(false); }, true), testing::ExitedWithCode(70),
