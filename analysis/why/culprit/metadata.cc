@@ -45,6 +45,7 @@ struct Metadata {
         record.isr,
         record.eligible_leader_replicas.value_or(std::vector<int32_t>()),
         false};
+    replicas[{topic, record.partition_id}] = record.replicas;
     versions[{record.topic_id, record.partition_id}][end] =
         partitions[{topic, record.partition_id}];
   }
@@ -53,6 +54,7 @@ struct Metadata {
     partition.in_sync = record.isr.value_or(partition.in_sync);
     partition.eligible = record.eligible_leader_replicas.value_or(partition.eligible);
     ++partition.partition_epoch;
+    if (record.replicas) replicas[{partition.topic, partition.partition}] = *record.replicas;
     if (record.leader != kNoElection) {
       partition.leader = record.leader;
       ++partition.epoch;
@@ -83,6 +85,7 @@ struct Metadata {
 
   std::map<Uuid, std::string> topics;
   std::map<TopicPartition, PartitionDecided> partitions;
+  std::map<TopicPartition, std::vector<int32_t>> replicas;
   // By the end of the batch that makes each.
   std::map<std::pair<Uuid, int32_t>, std::map<Offset, PartitionDecided>> versions;
   std::map<int32_t, Broker> brokers;
@@ -126,6 +129,13 @@ class MetadataDetective : public Detective {
     differs("the eligible leaders", names(event.eligible), names(real.eligible));
     differs("the leader epoch", event.epoch, real.epoch);
     differs("the partition epoch", event.partition_epoch, real.partition_epoch);
+    const std::vector<int32_t>& replicas = metadata_.replicas[id_of(event)];
+    for (const int32_t member : real.in_sync)
+      if (!replicas.empty() && !contains(replicas, member))
+        suspect(
+            wrong_step(index_, "controllers",
+                       fmt::format("set the replicas of {} to {}, although they keep {} in sync",
+                                   name_of(event), names(replicas), name(member))));
   }
 
   void on_sent(const wire::BrokerHeartbeatRequest& request) {

@@ -197,6 +197,11 @@ class TransactionsDetective : public Detective {
         !cluster_.has_lost(kTransactionsTopic))
       suspect(fmt::format("fences the producer of {}, although {} is its present epoch", id,
                           known->second));
+    if (is_fenced && failure_.finding.rule == "fenced-by-another-producer" &&
+        subject_.name == "transactional.id " + id &&
+        stored_epochs_[{node(), request.producer_id}] < request.producer_epoch)
+      suspect(fmt::format("fences the producer of {} in epoch {}, which it has not loaded", id,
+                          request.producer_epoch));
   }
 
   // Only its producer may abort a transaction that has not begun.

@@ -91,6 +91,11 @@ class VotesDetective : public Detective {
       fetched_[{node(), asked->current_leader_epoch}][exchange().client].emplace(
           asked->fetch_offset, index_);
   }
+  void on(const history::NodeCrashed&) { died_at_ = index_; }
+  void on(const history::NodeStopped&) { died_at_ = index_; }
+  void on(const history::LogFlushed& event) {
+    if (event.topic == kMetadataTopic) flushed_[node()] = event.end_offset;
+  }
   void on(const history::LeaderBegan& event) {
     if (event.topic == kMetadataTopic) majority_.reset();
   }
@@ -99,15 +104,16 @@ class VotesDetective : public Detective {
     for (const int32_t voter : voters_)
       if (std::optional<Decision> step = uncommitted(voter)) return step;
     if (std::optional<Decision> step = repeated_resignation()) return step;
-    if (!is_calm()) return std::nullopt;
     for (const int32_t voter : voters_)
-      if (log_of(voter).leads) return uncopied(voter);
-    if (majority_) return owed(*majority_, majority_->who, majority_->what);
+      if (log_of(voter).leads) return is_calm() ? uncopied(voter) : std::nullopt;
+    if (majority_ && is_calm()) return owed(*majority_, majority_->who, majority_->what);
     for (const auto& [id, controller] : controllers_) {
       const std::optional<uint64_t> started = cluster_.up_since(id);
-      if (!voters_.contains(id) || !started) continue;
+      const std::optional<uint64_t> healed = healed_without_the_dead();
+      if (!voters_.contains(id) || !started || !healed) continue;
       if (auto step = owed(
-              std::max({controller.since, controller.asked_at, *started, last_healed()}), name(id),
+              std::max({controller.since, controller.asked_at, *started, *healed, died_at_}),
+              name(id),
               fmt::format("stays {} in epoch {} and asks for no votes, although the controllers "
                           "have no leader",
                           controller.state.role, controller.state.epoch)))
@@ -135,6 +141,14 @@ class VotesDetective : public Detective {
   }
   const Replica& log_of(int32_t node) const {
     return cluster_.replica(node, {std::string(kMetadataTopic), 0});
+  }
+
+  // Returns the event since which no fault has affected a voter that is up.
+  std::optional<uint64_t> healed_without_the_dead() const {
+    std::vector<int32_t> up;
+    for (const int32_t voter : voters_)
+      if (cluster_.up_since(voter)) up.push_back(voter);
+    return cluster_.healed_at(up);
   }
 
   void note_resignation(LeaderEpoch epoch) {
@@ -183,6 +197,10 @@ class VotesDetective : public Detective {
       ++holders;
     }
     if (holders * 2 <= voters_.size()) return std::nullopt;
+    if (flushed_[leader] <= next->last_offset)
+      return owed(since, name(leader),
+                  fmt::format("appends offset {} of the metadata log and does not flush it",
+                              next->last_offset));
     return owed(
         since, name(leader),
         fmt::format("leads the controllers and does not commit offset {}, which a majority has",
@@ -207,7 +225,9 @@ class VotesDetective : public Detective {
   // By leader and epoch, follower and offset: the event of the first such fetch.
   std::map<std::pair<int32_t, LeaderEpoch>, std::map<int32_t, std::map<Offset, uint64_t>>> fetched_;
   std::map<int32_t, Controller> controllers_;
+  std::map<int32_t, Offset> flushed_;  // the end of what each node has flushed of the metadata
   std::set<int32_t> voters_;
+  uint64_t died_at_ = 0;                // the last end of a process, which may have been the leader
   std::vector<Decision> resignations_;  // in a row, with a majority but not all voters
   std::optional<Decision> majority_;    // since the last leader began
 };

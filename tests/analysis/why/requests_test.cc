@@ -124,6 +124,30 @@ TEST(CulpritInRequests, of_a_wait_is_a_leader_that_does_not_send_its_proposal) {
       {.rule = "sends-acked-in-time"});
 }
 
+TEST(CulpritInRequests, are_controllers_that_drop_a_replica_in_sync) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const wire::PartitionRecord record{.partition_id = 0,
+                                           .topic_id = kOrders,
+                                           .replicas = {1, is_wrong ? 3 : 2},
+                                           .isr = {1, 2},
+                                           .leader = 1,
+                                           .leader_epoch = 0,
+                                           .partition_epoch = 5};
+        const Slice batch =
+            batch_of({wire::encode_metadata_record(wire::TopicRecord{"orders", kOrders}, 0),
+                      wire::encode_metadata_record(record, 0)});
+        run.add(3,
+                LogAppended{"__cluster_metadata", 0, {0, 1, wire::BatchView(batch.view()).crc()}});
+        run.ask(2, 3, wire::FetchRequest{},
+                {.responses = {
+                     {.topic_id = Uuid::from_words(0, 1), .partitions = {{.records = batch}}}}});
+        run.add(3, WatermarkMoved{"__cluster_metadata", 0, 1, 2});
+        run.add(3, PartitionDecided{"orders", 0, 1, 0, 5, {1, 2}, {}, false});
+      },
+      "controllers set the replicas of orders-0 to b1, b3, although they keep b2");
+}
+
 TEST(CulpritInRequests, is_a_controller_that_misreads_a_record) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
@@ -260,6 +284,37 @@ TEST(CulpritInRequests, of_a_wait_is_a_controller_that_keeps_resigning_with_a_ma
     EXPECT_EQ(culprit.starts_with("b1 resigns as the leader of the controllers"), reigns == 3)
         << culprit;
   }
+}
+
+TEST(CulpritInRequests, of_a_wait_is_a_controller_that_asks_for_no_votes_while_another_is_down) {
+  for (const int wait_s : {1, 6}) {
+    MadeUpRun run;
+    run.pause_ns = 0;
+    for (const int32_t voter : {2, 3})
+      run.ask(1, voter, wire::VoteRequest{.topics = {{"__cluster_metadata", {{.replica_id = 1}}}}},
+              {});
+    run.add(1, NodeStarted{"b1"});
+    run.add(1, ControllerState{"follower", 1});
+    run.add(3, FaultInjected{1, "kill", ""});
+    run.add(3, NodeCrashed{"b3", "kill"});
+    run.wait(wait_s);
+    const std::string culprit = run.culprit("controllers-have-leader");
+    EXPECT_EQ(culprit.starts_with("b1 stays follower in epoch 1"), wait_s == 6) << culprit;
+  }
+}
+
+TEST(CulpritInRequests, is_a_coordinator_that_fences_a_producer_that_it_has_not_loaded) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const wire::KafkaError error = is_wrong ? wire::KafkaError::kProducerFenced
+                                                : wire::KafkaError::kCoordinatorLoadInProgress;
+        run.ask(kClient, 1,
+                wire::InitProducerIdRequest{
+                    .transactional_id = "till", .producer_id = 7, .producer_epoch = 9},
+                {.error_code = error});
+      },
+      "b1 fences the producer of till in epoch 9",
+      {.subject = {.name = "transactional.id till"}, .rule = "fenced-by-another-producer"});
 }
 
 TEST(CulpritInRequests, is_a_coordinator_that_confirms_an_uncommitted_state) {
