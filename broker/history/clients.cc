@@ -52,11 +52,14 @@ template struct Codec<history::ShareBegan>;
 template struct Codec<history::ShareTaken>;
 template struct Codec<history::ShareEnded>;
 template struct Codec<history::ShareHeard>;
+template struct Codec<history::ShareDropped>;
 
 template struct Codec<history::OperationAsked>;
 template struct Codec<history::OffsetsReset>;
 template struct Codec<history::OperationRejected>;
 template struct Codec<history::OperationMissed>;
+template struct Codec<history::DeletionConfirmed>;
+template struct Codec<history::TopicReadBack>;
 
 template struct Codec<history::ReadsCommitted>;
 template struct Codec<history::StreamRecordSeen>;

@@ -54,4 +54,35 @@ struct OffsetsReset {
   }
 };
 
+// A leader is about to confirm that no live replica has the records before this offset any more.
+struct DeletionConfirmed {
+  static constexpr MessageSpec kSpec = event_spec("operation.deletion_confirmed");
+  static constexpr EventType kType = event_type<DeletionConfirmed>(0x12c4, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  Offset start_offset = 0;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("start_offset", start_offset);
+  }
+};
+
+// After the faults, the administrator has asked a broker about a topic.
+struct TopicReadBack {
+  static constexpr MessageSpec kSpec = event_spec("operation.read_back");
+  static constexpr EventType kType = event_type<TopicReadBack>(0x12c5, kSpec);
+  std::string topic;
+  int32_t broker = -1;
+  // The first difference; both are empty if there is none.
+  std::string expected;  // after the confirmed operations, such as "4 partitions"
+  std::string reported;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("broker", broker);
+    a.field("expected", expected);
+    a.field("reported", reported);
+  }
+};
+
 }  // namespace faultline::history

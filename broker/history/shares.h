@@ -33,6 +33,21 @@ struct ShareBegan {
   }
 };
 
+// The leader forgets who has which records, because it could not store a change or the progress of
+// the group was deleted.
+struct ShareDropped {
+  static constexpr MessageSpec kSpec = event_spec("share.dropped");
+  static constexpr EventType kType = event_type<ShareDropped>(0x1184, kSpec);
+  std::string group;
+  std::string topic;
+  int32_t partition = 0;
+  void wire(auto& a) {
+    a.field("group", group);
+    a.field("topic", topic);
+    a.field("partition", partition);
+  }
+};
+
 // A member gets these records to work on.
 struct ShareTaken {
   static constexpr MessageSpec kSpec = event_spec("share.taken");

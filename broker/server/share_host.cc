@@ -140,12 +140,22 @@ Task<void> ShareHost::remove_one(ShareKey key, Error* error) {
 
 void ShareHost::forget(const ShareKey& key) {
   const auto known = shared_.find(key);
-  if (known != shared_.end()) known->second.states.reset();
+  if (known == shared_.end()) return;
+  known->second.states.reset();
+  if (const std::string* name = topic_name_of(*broker_, key.topic))
+    emit(broker_->env.probe, history::partition_entity(*name, key.partition),
+         history::ShareDropped{key.group, *name, key.partition});
 }
 
 share::RecordStates* ShareHost::find(const ShareKey& key) {
   const auto known = shared_.find(key);
-  return known == shared_.end() || !known->second.states ? nullptr : &*known->second.states;
+  const std::string* const topic = topic_name_of(*broker_, key.topic);
+  if (known == shared_.end() || topic == nullptr) return nullptr;
+  // Other leaders may have finished records since an earlier epoch of this one.
+  SharedPartition& shared = known->second;
+  const Partition* const partition = broker_->replicas.find(*topic, key.partition);
+  const bool is_current = partition != nullptr && partition->leads_in(shared.stored.leader_epoch);
+  return is_current && shared.states ? &*shared.states : nullptr;
 }
 
 Task<wire::KafkaError> ShareHost::refresh(ShareKey key) {
@@ -177,7 +187,7 @@ Task<wire::KafkaError> ShareHost::load(ShareKey key, const log::Log* log, Leader
   SharedPartition& shared = shared_[key];
   const Result<Mutex::Guard> turn = co_await shared.turn.lock();
   if (!turn) co_return Error::kCoordinatorNotAvailable;
-  if (shared.states && shared.stored.leader_epoch == epoch) co_return Error::kNone;
+  if (shared.states && shared.stored.leader_epoch >= epoch) co_return Error::kNone;
   shared.states.reset();
   ++shared.loads;
   ShareProgress::Read read = co_await progress_.read(key, epoch);
@@ -224,11 +234,11 @@ Task<wire::KafkaError> ShareHost::store(ShareKey key) {
   state.batches = shared.states->to_stored();
   if (broker_->env.probe.wants_details()) ASSERT(reads_back(state, *shared.states));
   if (state == shared.stored) co_return Error::kNone;  // another request has stored it, too
-  const Error written = co_await progress_.write(std::move(key), state);
+  const Error written = co_await progress_.write(key, state);
   if (written == Error::kNone)
     shared.stored = std::move(state);
   else
-    shared.states.reset();
+    forget(key);
   co_return written;
 }
 

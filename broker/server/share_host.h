@@ -65,7 +65,8 @@ class ShareHost {
   // Loads the state of a partition that this broker leads, takes back the records whose time is
   // over, and forgets those that the log has deleted. Afterwards find() returns the state.
   Task<Error> refresh(share::ShareKey key);
-  // Returns null if the state must be loaded first. Valid until the next await.
+  // Returns null unless the state was loaded in the present leader epoch. Valid until the next
+  // await.
   share::RecordStates* find(const share::ShareKey& key);
   // Stores the present state. If that fails, it is read again before it is used.
   Task<Error> store(share::ShareKey key);

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // L1, administrators. An operation is carried out after the faults at the latest, unless the
-// cluster has rejected it with an error that no retry can change.
+// cluster has rejected it with an error that no retry can change. Its effect lasts, unless the
+// controllers lose committed records.
 #include <algorithm>
 #include <map>
 #include <string>
+
+#include <fmt/format.h>
 
 #include "scenarios/check/checker.h"
 
@@ -37,9 +40,22 @@ class OperationsChecker final : public PropertyChecker {
          .events = {asked->second.header.id, moment.header.id}});
   }
 
+  void on(const Moment&, const RecordsLost& lost) {
+    has_lost_metadata_ |= lost.partition.topic == "__cluster_metadata";
+  }
+  void on(const Moment& moment, const history::TopicReadBack& event) {
+    if (!is_judged_ || has_lost_metadata_) return;
+    count_check();
+    if (event.expected == event.reported) return;
+    violated(finding_at(moment, {.name = "topic " + event.topic}, "operations-take-effect",
+                        "it has " + event.expected,
+                        fmt::format("node {} reports {}", event.broker, event.reported)));
+  }
+
  private:
   std::map<std::string, Moment> asked_;  // by their text; without those that were rejected
   bool is_judged_ = false;
+  bool has_lost_metadata_ = false;
   int64_t tail_ns_ = 0;
 };
 

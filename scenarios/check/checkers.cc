@@ -119,6 +119,7 @@ constexpr Row kRows[] = {
     {"L4", kCluster, make_service_checks<make_served_sends_checker>},
     {"L4", kCluster, make_service_checks<make_served_reads_checker>},
     {"L4", kCluster, make_service_checks<make_served_groups_checker>},
+    {"L4", kCluster, make_service_checks<make_kept_members_checker>},
     {"I3", kCluster, make_eligible_leaders},
     {"I9", kCluster, make_plain<VoteChecks>},
     {"L2", kCluster, make_election_checks},
@@ -131,6 +132,7 @@ constexpr Row kRows[] = {
     {"I2 I6", kCluster, make<make_partition_elections_checker>},
     {"I9", kCluster, make<make_ballots_checker>},
     {"Gp2", kAlways, make<make_group_changes_checker>},
+    {"S4", kCluster, make<make_deletions_checker>},
     {"B1 A1 St1 St2 St3", 0, nullptr},  // in scenarios/run, which knows plan, programs and streams
 };
 

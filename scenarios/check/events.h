@@ -66,7 +66,8 @@ using RecordedEvents = EventTypes<
     history::StreamsAsked, history::StreamState, history::ShareBegan, history::ShareTaken,
     history::ShareEnded, history::ShareHeard, history::LogRebuilt, history::InSyncProposed,
     history::BrokerDecided, history::GroupDecided, history::OffsetsLoaded,
-    history::TransactionLoaded>;
+    history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
+    history::TopicReadBack>;
 
 // Published before each recorded event. Its time is that of the event.
 struct TimePassed {};

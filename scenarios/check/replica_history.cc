@@ -137,6 +137,7 @@ void ReplicaHistory::begin_anew() {
   decided = {};
   watermark_max = 0;
   start_max = 0;
+  starts.clear();
 }
 
 void ReplicaHistory::forget_before(Offset end) {
@@ -184,6 +185,9 @@ bool ReplicaHistory::has_all_committed(int32_t node) const {
   // If nothing is left to compare, everything was deleted, or compacted, so that batches may
   // differ.
   if (committed_.empty()) return std::max(end_of(node), start_max) >= committed_end_;
+  // The retention of a former leader may have deleted more than that of the present one.
+  const auto start = starts.find(node);
+  if (start != starts.end() && start->second >= committed_end_ && !has_new_disk(node)) return true;
   const Batch& last = committed_.back();
   const auto found = logs_.find(node);
   if (found == logs_.end()) return false;

@@ -48,5 +48,7 @@ std::unique_ptr<PropertyChecker> make_served_reads_checker(EventBus& bus, Servic
 // Each partition that a group has subscribed to has a reader in time if a member and the
 // coordinators work.
 std::unique_ptr<PropertyChecker> make_served_groups_checker(EventBus& bus, ServiceSources sources);
+// A member is not removed from its group while it and the coordinators work.
+std::unique_ptr<PropertyChecker> make_kept_members_checker(EventBus& bus, ServiceSources sources);
 
 }  // namespace faultline::check

@@ -2,6 +2,7 @@
 #include "scenarios/check/share_checks.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -19,7 +20,7 @@ Finding about_record(const Moment& moment, const std::string& group, const Topic
 
 }  // namespace
 
-void ShareChecks::on(const Moment&, const history::ShareBegan& event) {
+void ShareChecks::on(const Moment& moment, const history::ShareBegan& event) {
   const auto [place, is_new] =
       queues_.try_emplace({event.group, {event.topic, event.partition}}, Queue{});
   Queue& queue = place->second;
@@ -27,11 +28,22 @@ void ShareChecks::on(const Moment&, const history::ShareBegan& event) {
   queue.deliveries_max = event.deliveries_max;
   queue.lock_ns = event.lock_ms * 1'000'000;
   ++queue.leaders;
+  bool is_needless = std::exchange(queue.keeper, moment.header.node) == moment.header.node;
   for (auto& [offset, record] : queue.records) {
+    if (!record.holder.empty() && std::exchange(is_needless, false))
+      one_holder_.violated(about_record(
+          moment, event.group, place->first.second, offset, "holders-remembered",
+          fmt::format("its leader reads the progress again, and forgets that {} has it",
+                      record.holder)));
     record.holder.clear();
     // The former leader may have died before it stored what became of the record.
     record.may_return = offset >= event.start && !record.is_confirmed;
   }
+}
+
+void ShareChecks::on(const Moment&, const history::ShareDropped& event) {
+  const auto known = queues_.find({event.group, {event.topic, event.partition}});
+  if (known != queues_.end()) known->second.keeper = -1;
 }
 
 void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
@@ -50,7 +62,8 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
       finished_.violated(
           about_record(moment, event.group, id, offset, "finished-record-stays-so",
                        fmt::format("it was {}, and {} got it", record.outcome, event.member)));
-    record = {.holder = event.member, .deliveries = record.deliveries + 1};
+    record = {
+        .holder = event.member, .deliveries = record.deliveries + 1, .leader = moment.header.node};
     // A new leader does not know of deliveries that had not ended.
     const int most = queue.deliveries_max + std::max(queue.leaders - 1, 0);
     if (record.deliveries > most && !has_lost_progress_)
@@ -60,12 +73,20 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
   }
 }
 
-void ShareChecks::on(const Moment&, const history::ShareEnded& event) {
-  Queue& queue = queues_[{event.group, {event.topic, event.partition}}];
+void ShareChecks::on(const Moment& moment, const history::ShareEnded& event) {
+  const TopicPartition id{event.topic, event.partition};
+  Queue& queue = queues_[{event.group, id}];
   for (Offset offset = event.start; offset < event.end; ++offset) {
     Record& record = queue.records[offset];
     if (event.reason == history::kShareConfirmed) {
+      // A coordinator rejects the writes of a leader once its successor has read the progress.
+      if (record.leader != moment.header.node && !has_lost_progress_)
+        finished_.violated(about_record(
+            moment, event.group, id, offset, "finished-record-stays-so",
+            fmt::format("node {} confirms that it is {}, although node {} has delivered it again",
+                        moment.header.node, event.state, record.leader)));
       record.is_confirmed = true;
+      record.may_return = false;
       continue;
     }
     if (record.holder == event.member) record.holder.clear();
@@ -103,6 +124,14 @@ void ShareChecks::on(const Moment& moment, const history::BrokerAcked& event) {
 void ShareChecks::on(const Moment&, const history::LeaderBegan& event) {
   const auto acked = acked_.find({event.topic, event.partition});
   if (acked != acked_.end()) acked->second = std::min(acked->second, event.end_offset);
+  for (auto& [place, queue] : queues_)
+    if (place.second.partition == event.partition && place.second.topic == event.topic)
+      queue.keeper = -1;
+}
+
+void ShareChecks::on(const Moment& moment, const history::NodeStarted&) {
+  for (auto& [place, queue] : queues_)
+    if (queue.keeper == moment.header.node) queue.keeper = -1;
 }
 
 void ShareChecks::on(const Moment&, const RecordsLost& lost) {

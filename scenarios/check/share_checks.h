@@ -18,11 +18,13 @@ namespace faultline::check {
 class ShareChecks final : public Checker {
  public:
   void on(const Moment& moment, const history::ShareBegan& event);
+  void on(const Moment& moment, const history::ShareDropped& event);
   void on(const Moment& moment, const history::ShareTaken& event);
   void on(const Moment& moment, const history::ShareEnded& event);
   void on(const Moment& moment, const history::ShareHeard& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::LeaderBegan& event);
+  void on(const Moment& moment, const history::NodeStarted& event);
   void on(const Moment& moment, const RecordsLost& lost);
   void on(const Moment& moment, const history::TailStarted& event);
   void on(const Moment& moment, const history::RunEnded& event);
@@ -38,12 +40,14 @@ class ShareChecks final : public Checker {
     bool is_confirmed = false;  // the worker knows that its verdict counts
     bool may_return = false;    // the present leader may not know the outcome
     int deliveries = 0;
+    int32_t leader = -1;  // of its last delivery
   };
   struct Queue {
     Offset start = 0;  // where the group began to read
     int deliveries_max = 0;
     int64_t lock_ns = 0;  // a worker loses a record after this time
     int leaders = 0;      // each may have forgotten one delivery of each record
+    int32_t keeper = -1;  // the leader that has no reason to forget the holders; -1: none
     std::map<Offset, Record> records;
   };
   using Place = std::pair<std::string, TopicPartition>;  // group and partition

@@ -27,4 +27,7 @@ std::unique_ptr<Checker> make_ballots_checker(EventBus& bus);
 // Gp2: the members of a group do not change within a generation.
 std::unique_ptr<Checker> make_group_changes_checker(EventBus& bus);
 
+// S4: a leader confirms DeleteRecords only when its in-sync replicas have deleted the records.
+std::unique_ptr<Checker> make_deletions_checker(EventBus& bus);
+
 }  // namespace faultline::check

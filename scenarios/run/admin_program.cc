@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The administrator of a scenario: sends the requests of Kafka's tools, and repeats each one until
-// the cluster has carried it out.
+// the cluster has carried it out. After the faults, it reads the topics back.
 #include <algorithm>
 #include <set>
 #include <string>
@@ -12,12 +12,16 @@
 #include "broker/wire/messages/add_raft_voter.h"
 #include "broker/wire/messages/alter_partition_reassignments.h"
 #include "broker/wire/messages/alter_replica_log_dirs.h"
+#include "broker/wire/messages/describe_configs.h"
 #include "broker/wire/messages/describe_quorum.h"
 #include "broker/wire/messages/elect_leaders.h"
 #include "broker/wire/messages/remove_raft_voter.h"
 #include "broker/wire/messages/update_features.h"
+#include "scenarios/run/applications.h"
 #include "scenarios/run/broker_program.h"
 #include "scenarios/run/client_programs.h"
+#include "scenarios/run/expected_topics.h"
+#include "scenarios/run/phases.h"
 #include "scenarios/run/topic_operations.h"
 #include "scenarios/schema/description.h"
 
@@ -27,6 +31,11 @@ namespace {
 using wire::KafkaError;
 
 constexpr Duration kRetryAfter = milliseconds(500);
+constexpr Duration kAtOnce =
+    seconds(1);  // shorter than any timeout after which a request is resent
+constexpr size_t kBrokersReadBack = 8;
+constexpr int8_t kTopicResource = 2;  // Kafka's numbers
+constexpr int8_t kDynamicTopicConfig = 1;
 constexpr int8_t kUpgrade = 1;
 constexpr int8_t kSafeDowngrade = 2;
 
@@ -59,17 +68,23 @@ class AdminProgram final : public sim::Program {
       const Result<void> slept = co_await env_.timers.sleep_until(signals_.begin + operation.at);
       if (!slept) co_return;
       emit(env_.probe, kNumber, as_event(operation));
+      const Instant asked = env_.clock.now();
+      confirmations_.push_back(Confirmation::kNever);
       while (env_.clock.now() < signals_.workload_end) {
         const bool has_worked = co_await carry_out(&operation);
         if (!has_worked) note_rejection(operation);
         if (has_worked) {
           left.erase(std::ranges::find(left, text_of(as_event(operation))));
+          const bool is_at_once = env_.clock.now() - asked < kAtOnce;
+          confirmations_.back() = is_at_once ? Confirmation::kAtOnce : Confirmation::kLate;
           break;
         }
         const Result<void> waited = co_await env_.sleep(kRetryAfter);
         if (!waited) co_return;
       }
     }
+    const Result<void> read = co_await read_back();
+    if (!read) co_return;
     const Result<void> for_ever = co_await idle_.wait();
     (void)for_ever;
   }
@@ -132,6 +147,43 @@ class AdminProgram final : public sim::Program {
       }
     }
     co_return has_worked;
+  }
+
+  // Asks at the end of the settle time, if all brokers have had time to learn of the last
+  // operation. Programs of the user may have changed any topic.
+  Task<Result<void>> read_back() {
+    const Instant at = signals_.workload_end - kTail;
+    if (env_.clock.now() + kOperationBound > at || !scenario_.cluster.has_own_brokers() ||
+        has_applications(scenario_))
+      co_return Result<void>{};
+    CO_TRY(co_await env_.timers.sleep_until(at));
+    for (const auto& [name, topic] : expected_topics(scenario_, confirmations_))
+      for (size_t i = 0; i < std::min(brokers_.size(), kBrokersReadBack); ++i)
+        co_await read_back(i, name, topic);
+    co_return Result<void>{};
+  }
+
+  // Reports nothing if the broker does not respond or denies access.
+  Task<void> read_back(size_t broker, std::string name, ExpectedTopic expected) {
+    wire::MetadataRequest look_up;
+    look_up.topics.emplace().emplace_back().name = name;
+    look_up.allow_auto_topic_creation = false;
+    wire::DescribeConfigsRequest describe;
+    describe.resources.push_back({kTopicResource, name, std::nullopt});
+    const auto found = co_await brokers_[broker]->call(std::move(look_up));
+    const auto described = co_await brokers_[broker]->call(std::move(describe));
+    if (!found || !described || found->topics.size() != 1 || described->results.size() != 1)
+      co_return;
+    for (const KafkaError error : {found->topics[0].error_code, described->results[0].error_code})
+      if (error != KafkaError::kNone && error != KafkaError::kUnknownTopicOrPartition) co_return;
+    ConfigValues config;
+    for (const auto& each : described->results[0].configs)
+      if (each.config_source == kDynamicTopicConfig) config[each.name] = each.value.value_or("");
+    const Difference difference =
+        difference_of(expected, found->topics[0], config).value_or(Difference{});
+    emit(env_.probe, kNumber,
+         history::TopicReadBack{name, static_cast<int32_t>(broker) + 1, difference.expected,
+                                difference.reported});
   }
 
   int32_t number_of(const std::string& node) const {
@@ -253,6 +305,7 @@ class AdminProgram final : public sim::Program {
   InOrder<std::vector<std::unique_ptr<rpc::Peer>>> brokers_;
   size_t next_broker_ = 0;
   TopicOperations topics_;
+  std::vector<Confirmation> confirmations_;  // of the operations that have begun
   std::string rejection_;           // why the last request was rejected; empty: a retry may help
   std::set<std::string> rejected_;  // operations whose rejection was reported
   Notifier idle_;

@@ -16,13 +16,6 @@ namespace {
 
 using wire::KafkaError;
 
-// Returns the node id of a broker; ids start at 1.
-int32_t node_of(const Scenario& scenario, const std::string& broker) {
-  const std::vector<Broker>& brokers = scenario.cluster.brokers;
-  return static_cast<int32_t>(std::ranges::find(brokers, broker, &Broker::id) - brokers.begin()) +
-         1;
-}
-
 // Returns whether the operation is complete. If an earlier response was lost, the repeated request
 // fails with an error that says so.
 bool is_done(OperationKind kind, KafkaError error) {
@@ -40,6 +33,12 @@ KafkaError error_of(const std::vector<client::TopicResult>& results) {
 
 }  // namespace
 
+int32_t broker_number(const Scenario& scenario, const std::string& broker) {
+  const std::vector<Broker>& brokers = scenario.cluster.brokers;
+  return static_cast<int32_t>(std::ranges::find(brokers, broker, &Broker::id) - brokers.begin()) +
+         1;
+}
+
 bool is_made_later(const Scenario& scenario, const std::string& topic) {
   return std::ranges::any_of(scenario.operations, [&](const Operation& operation) {
     return operation.kind == OperationKind::kCreateTopic && operation.topic == topic;
@@ -53,7 +52,7 @@ client::NewTopic as_new(const Scenario& scenario, const Topic& topic) {
                         .configs = topic.config};
   for (const std::vector<std::string>& names : topic.replicas) {
     std::vector<int32_t>& replicas = made.replicas.emplace_back();
-    for (const std::string& name : names) replicas.push_back(node_of(scenario, name));
+    for (const std::string& name : names) replicas.push_back(broker_number(scenario, name));
   }
   return made;
 }

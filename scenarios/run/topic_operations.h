@@ -11,6 +11,9 @@
 
 namespace faultline::scenarios {
 
+// Returns the node id of a broker; ids start at 1.
+int32_t broker_number(const Scenario& scenario, const std::string& broker);
+
 // Returns whether an operation creates the topic, so that it does not exist when clients start.
 bool is_made_later(const Scenario& scenario, const std::string& topic);
 client::NewTopic as_new(const Scenario& scenario, const Topic& topic);

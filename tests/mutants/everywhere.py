@@ -37,7 +37,7 @@ FOLDERS = ("broker/client", "broker/controller/core", "broker/coordinator", "bro
 BROAD = ("swarm-everything", "failover-storm", "unusual-settings")
 SCENARIOS = ("cluster-swarm", "queue-storm", "vanishing-clients", "idle-clients", "gray-network", "long-outage", "swarm", "exactly-once",
              "cluster-changes", "groups-rolling", "group", "zombies", "compaction-under-fire", "controllers-apart", "housekeeping",
-             "rolling-restart", "streams/clicks-per-page", "work-queue", "poison-records", "dead-disk")
+             "rolling-restart", "streams/clicks-per-page", "work-queue", "poison-records", "dead-disk", "one-stays-down")
 SEEDS_IN_TURN = 2
 HANGS_AFTER = 10  # as a multiple of the CPU time of the original code
 

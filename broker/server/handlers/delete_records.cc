@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/history/operations.h"
 #include "broker/metadata/topic_name.h"
 #include "broker/server/cluster_node.h"
 #include "broker/server/handlers/await_partitions.h"
@@ -73,7 +74,11 @@ bool settle_cut(BrokerContext& broker, const PendingCut& cut) {
     return true;
   }
   cut.answer->low_watermark = broker.replicas.low_watermark(partition);
-  return cut.answer->low_watermark >= cut.start;
+  if (cut.answer->low_watermark < cut.start) return false;
+  const TopicPartition& id = partition.id;
+  emit(broker.env.probe, history::partition_entity(id.topic, id.partition),
+       history::DeletionConfirmed{id.topic, id.partition, cut.start});
+  return true;
 }
 
 Task<void> await_cuts(BrokerContext& broker, PendingCuts* pending, Duration timeout) {

@@ -53,7 +53,7 @@ INSTANTIATE_TEST_SUITE_P(
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
                     "poison-records", "queue-storm", "vanishing-clients", "unusual-settings",
-                    "idle-clients", "streams/errors-from-logs", "streams/alerts",
+                    "idle-clients", "one-stays-down", "streams/errors-from-logs", "streams/alerts",
                     "streams/clicks-per-page", "streams/recommendations",
                     "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
@@ -81,7 +81,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
         12250788, 12251019, 12251047, 12260396, 12270213, 12270383, 12270446, 12270717, 12290315,
         12290621, 12300291, 12300427, 12400096, 12400468, 12400858, 12401046, 12501116, 12600287,
         12701090, 12800661, 12800693, 13000174, 13000179, 13100693, 13100887, 13200013, 13200758,
-        13201105, 13400422, 13500253, 13700362, 13700230}},
+        13201105, 13400422, 13500253, 13700362, 13700230, 14200240, 14200829}},
       {"failover-storm",
        {12260113, 12260308, 12260363, 12260390, 12260535, 12260616, 12260689, 12260804, 12270056,
         12270168, 12270431, 12270575, 12270587, 12270620, 12280556, 12281207, 12500066, 12500200,
@@ -95,7 +95,9 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"click-stream", {2748, 2877}},
       {"log-collection", {1024, 1121, 1274}},
       {"work-queue", {2, 43}},
-      {"queue-storm", {1, 2, 12500033, 13500060}},
+      {"queue-storm", {1, 2, 12500033, 13500060, 14100056}},
+      {"unusual-settings", {14100337}},
+      {"housekeeping", {14000070}},
       {"zombies", {12250063, 12270052}},
   };
   for (const auto& [scenario, seeds] : kSeeds) {

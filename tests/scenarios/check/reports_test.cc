@@ -46,6 +46,23 @@ TEST(Operations, trip_the_checker_if_they_neither_end_nor_fail) {
   EXPECT_EQ(miss("", 5), "") << "the administrator had too little time";
 }
 
+TEST(Operations, trip_the_checker_if_a_broker_does_not_report_their_effect) {
+  const auto read_back = [](const char* lacking, int64_t settle_s) {
+    Story story;
+    write_records(story, 1);
+    story.tell(kAdministrator, history::OperationAsked{"create-partitions", "orders", ""});
+    story.tell(-1, history::TailStarted{.settle_ns = settle_s * 1'000'000'000,
+                                        .bound_ns = 10'000'000'000});
+    story.read(1, 0, {1});
+    story.read_through(1);
+    story.tell(kAdministrator, history::TopicReadBack{"orders", 1, lacking, ""});
+    return violated(story.end());
+  };
+  EXPECT_EQ(read_back("", 30), "");
+  EXPECT_EQ(read_back("4 partitions", 30), "L1");
+  EXPECT_EQ(read_back("4 partitions", 5), "") << "the broker had too little time";
+}
+
 // Returns the violated properties of a run in which a node exits `times` after the faults.
 std::string exit_often(int32_t node, int times, bool is_damaged = false) {
   Story story;

@@ -167,6 +167,36 @@ TEST(ServedGroups, trip_on_a_partition_that_no_working_member_reads) {
   }
 }
 
+// Fault 2 cuts no link of the member, but fault 1 pauses a replica of the coordinator's log.
+TEST(KeptMembers, trip_on_a_member_that_is_removed_for_no_reason) {
+  const auto violations = [](const std::function<void(ServiceStory&)>& before) {
+    ServiceStory story;
+    story.decide("__consumer_offsets", 2, 1, 0, {1, 2, 3});
+    story.lead("__consumer_offsets", 2, 1);
+    story.tell(kReader, history::GroupJoining{"g", "m5", 10'000});
+    story.tell(kReader, history::GroupAssigned{"g", "m5", 1, {"orders"}, {{"orders", 0}}});
+    story.pass(20);
+    before(story);
+    story.pass(2);
+    story.tell(kReader, history::GroupRefused{"g", "m5", "Heartbeat", "UNKNOWN_MEMBER_ID"});
+    return violated(story.end());
+  };
+  const auto refusal = [](const char* error) {
+    return [error](ServiceStory& story) {
+      story.tell(kReader, history::GroupRefused{"g", "m5", "Heartbeat", error});
+    };
+  };
+  EXPECT_EQ(violations([](ServiceStory&) {}), "L4");
+  EXPECT_EQ(violations([](ServiceStory& story) { story.begin(2); }), "L4");
+  EXPECT_EQ(violations([](ServiceStory& story) { story.begin(1); }), "");
+  EXPECT_EQ(violations(refusal("REBALANCE_IN_PROGRESS")), "");
+  EXPECT_EQ(violations(refusal("NETWORK_EXCEPTION")), "");
+  const auto rebalance_ends = [](ServiceStory& story) {
+    story.tell(2, history::GroupDecided{"g", {"PreparingRebalance", 1, 1}, {"Empty", 2, 0}});
+  };
+  EXPECT_EQ(violations(rebalance_ends), "");
+}
+
 // A member reads a partition and leaves. The next leader of the group plans without it.
 TEST(ServedGroups, excuse_a_plan_without_a_partition_only_if_its_topic_has_grown) {
   for (const bool has_grown : {false, true}) {

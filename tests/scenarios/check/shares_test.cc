@@ -16,6 +16,7 @@ class ShareChecksTest : public ::testing::Test {
     Moment moment;
     moment.header.time_ns = seconds * 1'000'000'000;
     moment.header.id = ++last_;
+    moment.header.node = leader_;
     return moment;
   }
   void take(const std::string& member, Offset offset) {
@@ -33,7 +34,13 @@ class ShareChecksTest : public ::testing::Test {
     end(member, offset, history::ShareEnded::kAcknowledged, history::kShareConfirmed);
   }
   // Another leader has read that everything before `start` is finished.
-  void lead(Offset start) { checks_.on(at(1), history::ShareBegan{"g", "t", 0, start, 2, 1000}); }
+  void lead(Offset start) {
+    ++leader_;
+    read_progress(start);
+  }
+  void read_progress(Offset start) {
+    checks_.on(at(1), history::ShareBegan{"g", "t", 0, start, 2, 1000});
+  }
   void finish() {
     history::BrokerAcked acked;
     acked.topic = "t";
@@ -53,6 +60,7 @@ class ShareChecksTest : public ::testing::Test {
 
   ShareChecks checks_;
   EventId last_ = 0;
+  int32_t leader_ = 1;
 };
 
 TEST_F(ShareChecksTest, a_queue_that_is_worked_off_keeps_every_promise) {
@@ -126,6 +134,41 @@ TEST_F(ShareChecksTest, a_new_leader_may_not_know_that_a_record_was_given_up) {
   lead(0);
   take("b", 0);
   EXPECT_EQ(broken(), "");
+}
+
+TEST_F(ShareChecksTest, a_leader_that_forgets_a_holder_without_a_reason_is_found) {
+  take("a", 0);
+  checks_.on(at(1), history::ShareDropped{"g", "t", 0});
+  read_progress(0);
+  take("b", 0);
+  checks_.on(at(1), history::LeaderBegan{"t", 0, 2, 1});
+  read_progress(0);
+  read_progress(0);
+  EXPECT_EQ(broken(), "");
+  take("a", 0);
+  read_progress(0);
+  EXPECT_EQ(broken(), "Sg1 ");
+}
+
+TEST_F(ShareChecksTest, a_former_leader_that_confirms_a_record_of_its_successor_is_found) {
+  take("a", 0);
+  accept("a", 0);
+  lead(0);
+  take("b", 0);
+  leader_ = 1;
+  confirm("a", 0);
+  EXPECT_EQ(broken(), "Sg2 ");
+}
+
+TEST_F(ShareChecksTest, a_record_that_comes_back_after_a_late_confirmation_is_found) {
+  take("a", 0);
+  accept("a", 0);
+  lead(0);
+  leader_ = 1;
+  confirm("a", 0);
+  leader_ = 2;
+  take("b", 0);
+  EXPECT_EQ(broken(), "Sg2 ");
 }
 
 TEST_F(ShareChecksTest, a_delivery_too_many_is_found) {

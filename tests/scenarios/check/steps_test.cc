@@ -41,6 +41,17 @@ std::string rebuilt(auto change) {
   return breach(story, "rebuilt-state-matches-log");
 }
 
+TEST(Steps, a_deletion_is_confirmed_only_when_the_in_sync_replicas_have_made_it) {
+  for (const bool is_in_sync : {false, true}) {
+    Story story(cluster());
+    story.tell(1, PartitionDecided{"orders", 0, 1, 0, 0,
+                                   is_in_sync ? std::vector{1, 2, 3} : std::vector{1, 2}});
+    for (const int32_t node : {1, 2}) story.tell(node, LogStartMoved{"orders", 0, 5, "request"});
+    story.tell(1, DeletionConfirmed{"orders", 0, 5});
+    EXPECT_EQ(breach(story, "deletion-reaches-replicas").contains("3 still has"), is_in_sync);
+  }
+}
+
 TEST(Steps, a_rebuilt_log_knows_its_producers_transactions_and_epochs) {
   EXPECT_EQ(rebuilt([](LogRebuilt&) {}), "");
   const auto has = [](const std::string& text, const char* part) { return text.contains(part); };

@@ -10,6 +10,7 @@
 #include "broker/history/groups.h"
 #include "broker/history/log.h"
 #include "broker/history/operations.h"
+#include "scenarios/run/expected_topics.h"
 #include "scenarios/run/simulation.h"
 #include "scenarios/schema/parse.h"
 #include "tests/scenarios/run/parsed.h"
@@ -94,6 +95,45 @@ TEST(TopicOperations, settings_change_under_load) {
                             R"(, "config": { "log.retention.check.interval.ms": 1000 })"),
          &deleted);
   EXPECT_GT(deleted.count, 0);
+}
+
+constexpr const char* kAlterAndMove =
+    R"("do": "alter-configs", "topic": "orders", "config": { "segment.ms": 1000 } },
+       { "at": "11s", "do": "reassign-partitions", "partitions": ["orders-1"], "replicas": ["b3", "b1"])";
+
+TEST(TopicOperations, each_broker_is_asked_about_each_topic_in_the_end) {
+  Count<history::TopicReadBack> equal([](const auto& read) { return read.expected.empty(); });
+  played(with_administrator(kAlterAndMove), &equal);
+  EXPECT_EQ(equal.count, 3 * 2);
+}
+
+TEST(TopicOperations, a_topic_is_in_doubt_if_an_attempt_may_still_arrive) {
+  using enum Confirmation;
+  const Scenario scenario = with_administrator(kAlterAndMove);
+  EXPECT_TRUE(expected_topics(scenario, {kAtOnce, kLate}).contains("orders"));
+  EXPECT_FALSE(expected_topics(scenario, {kLate, kAtOnce}).contains("orders"));
+  EXPECT_FALSE(expected_topics(scenario, {kNever}).contains("orders"));
+  EXPECT_TRUE(expected_topics(scenario, {kNever}).contains("parcels"));
+}
+
+TEST(TopicOperations, the_first_difference_from_their_effect_is_named) {
+  const ExpectedTopic expected = expected_topics(with_administrator(kAlterAndMove),
+                                                 {Confirmation::kAtOnce, Confirmation::kAtOnce})
+                                     .at("orders");
+  wire::MetadataResponse::Topic topic;
+  ConfigValues config;
+  const auto reported = [&](const ExpectedTopic& of) {
+    return difference_of(of, topic, config).value_or(Difference{}).reported;
+  };
+  EXPECT_EQ(reported(expected), "0 partitions");
+  EXPECT_EQ(reported({.is_deleted = true}), "");
+  topic.partitions = {{}, {.partition_index = 1, .replica_nodes = {3, 1, 2}, .isr_nodes = {1, 2}}};
+  EXPECT_EQ(reported(expected), "the default of segment.ms");
+  config["segment.ms"] = "1000";
+  EXPECT_EQ(reported({.is_deleted = true}), "segment.ms=1000");
+  EXPECT_EQ(reported(expected), "") << "b3 is still catching up";
+  topic.partitions[1].isr_nodes.push_back(3);
+  EXPECT_EQ(reported(expected), "the replicas 3, 1, 2 for partition 1");
 }
 
 TEST(TopicOperations, a_group_reads_again_or_skips_as_it_is_told) {
