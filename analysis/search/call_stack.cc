@@ -81,7 +81,8 @@ std::vector<std::string> call_stack() {
     place = place_in_project("/" + place);
     erase_all(function, "(anonymous namespace)::");
     if (place.empty() && !function.starts_with("faultline::")) continue;
-    if (function.contains("::search::Watch::")) {  // all frames so far belong to the report
+    // All frames so far belong to the report.
+    if (function.contains("::search::Watch::") || function.contains("assertion")) {
       callers.clear();
       continue;
     }

@@ -4,6 +4,7 @@
 // a rebalance. The member learns of that with its next heartbeat, so the cause must be recent.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +37,8 @@ class KeptMembersChecker final : public PropertyChecker {
       if (member.group == event.group) member.assigned_ns = kNever;
   }
   void on(const Moment& moment, const history::GroupRevoked& event) {
+    const std::optional<Finding> removal = std::exchange(members_[reader_of(moment)].removal, {});
+    if (event.reason == "lost" && removal) violated(*removal);
     if (event.reason == "left") members_.erase(reader_of(moment));
   }
   void on(const Moment& moment, const history::LeaderBegan& event) {
@@ -44,18 +47,18 @@ class KeptMembersChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const history::GroupRefused& event) {
     Member& member = members_[reader_of(moment)];
+    member.removal.reset();
     if (event.error == "REBALANCE_IN_PROGRESS") member.assigned_ns = kNever;
     const int64_t refused_ns = std::exchange(member.refused_ns, moment.header.time_ns);
     const bool is_removed =
         event.error == "UNKNOWN_MEMBER_ID" || event.error == "FENCED_MEMBER_EPOCH";
     if (!is_removed || member.assigned_ns == kNever) return;
-    const int64_t assigned_ns = std::exchange(member.assigned_ns, kNever);
     if (!sources_.facts.serves_clients || sources_.pace.overworked.contains(event.group)) return;
     const std::vector<int32_t> nodes = needed_by(moment.header.node);
     if (nodes.empty()) return;
     const int64_t changed_ns = std::max(moved_ns_, refused_ns);
     const bool was_never_disturbed =
-        std::max(sources_.reach.sound_since(nodes), changed_ns) < assigned_ns;
+        std::max(sources_.reach.sound_since(nodes), changed_ns) < member.assigned_ns;
     const int64_t next_heartbeat_ns = member.session_ns / 2;
     const bool has_recovered = std::max(sources_.reach.calm_since(nodes), changed_ns) <
                                moment.header.time_ns - next_heartbeat_ns - kServiceNs;
@@ -65,7 +68,7 @@ class KeptMembersChecker final : public PropertyChecker {
         fmt::format("{} gets {} for its {}, although it and its coordinator have been working",
                     event.member, event.error, event.request));
     finding.error = event.error;
-    violated(std::move(finding));
+    member.removal = std::move(finding);
   }
 
  private:
@@ -75,6 +78,9 @@ class KeptMembersChecker final : public PropertyChecker {
     int64_t session_ns = 0;
     int64_t refused_ns = 0;        // when a request last failed
     int64_t assigned_ns = kNever;  // kNever: it takes part in a rebalance
+    // Counts only if the member gives up its partitions: it ignores a late response about an
+    // earlier membership.
+    std::optional<Finding> removal{};
   };
 
   // Any replica of __consumer_offsets may be the coordinator, or delay its responses. Returns no

@@ -179,6 +179,7 @@ TEST(KeptMembers, trip_on_a_member_that_is_removed_for_no_reason) {
     before(story);
     story.pass(2);
     story.tell(kReader, history::GroupRefused{"g", "m5", "Heartbeat", "UNKNOWN_MEMBER_ID"});
+    story.tell(kReader, history::GroupRevoked{"g", "", "lost", {{"orders", 0}}});
     return violated(story.end());
   };
   const auto refusal = [](const char* error) {
