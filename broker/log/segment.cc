@@ -170,9 +170,11 @@ Task<Result<void>> Segment::sync_records() {
 }
 
 Task<Result<void>> Segment::write_index_file(FileKind kind, Slice content) {
-  if (is_repairing_indexes_)
-    co_return co_await replace_file(disk_, StorageRules{}, options_.directory,
+  if (is_repairing_indexes_) {
+    const StorageRules rules;
+    co_return co_await replace_file(disk_, rules, options_.directory,
                                     file_name(state_.base_offset, kind), std::move(content));
+  }
   const std::string name = path(kind);
   CO_TRY_ASSIGN(std::unique_ptr<File> file, co_await disk_.open(name, OpenMode::kCreate));
   if (file->size() > content.size()) CO_TRY(co_await file->truncate(content.size()));
