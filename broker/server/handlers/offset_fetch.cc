@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // OffsetFetch (9): the offsets that groups have committed. If there is none, the answer is -1
 // without an error.
+#include "broker/metadata/topic_name.h"
 #include "broker/server/handlers/common.h"
 #include "broker/server/handlers/handlers.h"
 
