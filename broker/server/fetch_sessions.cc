@@ -268,7 +268,7 @@ void FetchSessionCache::add_woken(FetchPlan& plan) const {
 }
 
 FetchSessionCache::Watch::Watch(FetchSessionCache& cache, const FetchPlan& plan,
-                                PartitionWaiter& waiter)
+                                replication::PartitionWaiter& waiter)
     : cache_(cache), session_id_(plan.session_id), waiter_(waiter) {
   const auto found = cache_.sessions_.find(session_id_);
   if (found != cache_.sessions_.end()) found->second.waiter = &waiter_;
