@@ -7,9 +7,9 @@
 
 namespace faultline::search {
 
-// Returns the innermost callers that belong to this project, such as "log::Log::roll
-// (broker/log/log_append.cc:291)". Leaves out the frames of crash_watch.cc. Needs Linux,
-// `addr2line` on the PATH and a program that is not stripped; otherwise the list is empty.
+// Returns the innermost callers that belong to this project, such as "log::Log::roll", with file
+// and line if the build has debug information. Leaves out the frames of the report itself. Needs
+// Linux, `addr2line` on the PATH and a program that is not stripped; otherwise the list is empty.
 std::vector<std::string> call_stack();
 
 }  // namespace faultline::search
