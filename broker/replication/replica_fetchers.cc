@@ -162,7 +162,8 @@ Task<void> ReplicaFetchers::take(Fetched* fetched, wire::FetchResponse response)
       if (point == nullptr || found == following.end()) continue;
       const FetchPoint asked = *point;
       const PartitionPin partition(*found->second);
-      const Result<bool> is_taken = co_await take_one(&*partition, asked, std::move(answer));
+      const Result<bool> is_taken =
+          co_await take_one(&fetched->session, &*partition, asked, std::move(answer));
       if (!is_taken) on_error_(is_taken.error());
       // A partition with a new leader need not wait because the old one rejected it.
       const bool is_same_leader = asked.leader_epoch == partition->epoch();
@@ -172,7 +173,7 @@ Task<void> ReplicaFetchers::take(Fetched* fetched, wire::FetchResponse response)
   }
 }
 
-Task<Result<bool>> ReplicaFetchers::take_one(Partition* to, FetchPoint asked,
+Task<Result<bool>> ReplicaFetchers::take_one(FetchSession* session, Partition* to, FetchPoint asked,
                                              wire::FetchResponse::Topic::Partition answer) {
   const bool is_out_of_range = answer.error_code == KafkaError::kOffsetOutOfRange;
   if (answer.error_code != KafkaError::kNone && !is_out_of_range) co_return false;
@@ -181,9 +182,11 @@ Task<Result<bool>> ReplicaFetchers::take_one(Partition* to, FetchPoint asked,
   const Result<Mutex::Guard> turn = co_await partition.turn.lock();
   if (!turn) co_return std::unexpected(turn.error());
   if (partition.is_removed || partition.leads || replicas_.has_finished_writes()) co_return true;
-  // The loop of an earlier broker epoch may have appended meanwhile. Then this answer is of no use,
-  // and only a partition that joins the session again is told its high watermark once more.
-  if (partition.log->log_end_offset() != asked.offset) co_return false;
+  // The loop of an earlier broker epoch may have appended meanwhile. Then this answer is of no use.
+  if (partition.log->log_end_offset() != asked.offset) {
+    session->start_over();
+    co_return true;
+  }
   LeaderAnswered answered;
   answered.epoch = asked.leader_epoch;
   answered.offset = asked.offset;

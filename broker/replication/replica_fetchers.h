@@ -53,7 +53,7 @@ class ReplicaFetchers {
   Task<void> take(Fetched* fetched, wire::FetchResponse response);
   // REQUIRE: the caller has pinned the partition. Returns false if the partition was rejected. It
   // then waits for a short time while the others continue.
-  Task<Result<bool>> take_one(Partition* partition, FetchPoint asked,
+  Task<Result<bool>> take_one(FetchSession* session, Partition* partition, FetchPoint asked,
                               wire::FetchResponse::Topic::Partition answer);
   void rest(Partition& partition) const;
 

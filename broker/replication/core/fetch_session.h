@@ -44,6 +44,9 @@ class FetchSession {
   Question ask();
   // Handles the response to the last request. `session_id` 0: the leader has no room for a session.
   void answered(int32_t session_id);
+  // Makes the next request open a new session. Call it after a response was not used, because the
+  // leader tells a session each high watermark only once.
+  void start_over() { epoch_ = 0; }
 
   bool operator==(const FetchSession&) const = default;
 

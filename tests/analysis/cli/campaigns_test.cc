@@ -96,7 +96,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"log-collection", {1024, 1121, 1274}},
       {"work-queue", {2, 43}},
       {"queue-storm", {1, 2, 12500033, 13500060, 14100056}},
-      {"unusual-settings", {14100337}},
+      {"unusual-settings", {14100337, 14400174}},
       {"housekeeping", {14000070}},
       {"zombies", {12250063, 12270052}},
   };

@@ -42,6 +42,15 @@ TEST(FetchSession, who_got_no_answer_begins_anew_and_ends_the_old_session) {
   EXPECT_EQ(session.ask(), (FetchSession::Question{77, 0, {key(0)}, {}}));
 }
 
+TEST(FetchSession, starts_over_after_a_response_that_was_not_used) {
+  FetchSession session;
+  session.fetch_from(key(0), at(5));
+  session.ask();
+  session.answered(77);
+  session.start_over();
+  EXPECT_EQ(session.ask(), (FetchSession::Question{77, 0, {key(0)}, {}}));
+}
+
 TEST(FetchSession, names_all_each_time_where_there_is_no_room_for_a_session) {
   FetchSession session;
   session.fetch_from(key(0), at(5));
