@@ -3,6 +3,7 @@
 #include "broker/log/future_logs.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "broker/log/file_names.h"
 #include "broker/log/known_names.h"
@@ -45,7 +46,7 @@ std::vector<const Log*> FutureLogs::all() const {
   return all;
 }
 
-Task<Result<Log*>> FutureLogs::open(const Log* source) {
+Task<Result<Log*>> FutureLogs::open(Log* source) {
   const uint64_t high = env_.random.next(stream_id("future log"));
   const Uuid unique = Uuid::from_words(high, env_.random.next(stream_id("future log")));
   LogOptions options;
@@ -59,6 +60,7 @@ Task<Result<Log*>> FutureLogs::open(const Log* source) {
   CO_TRY(co_await log->set_topic_id(source->topic_id()));
   Log* const opened = log.get();
   logs_[opened->partition()] = std::move(log);
+  sources_[opened->partition()] = source;
   co_return opened;
 }
 
@@ -81,6 +83,7 @@ Task<Result<bool>> FutureLogs::copy(Log* source) {
   if (copy == nullptr) {
     CO_TRY_ASSIGN(copy, co_await open(source));
   }
+  if (!source->is_compaction_paused()) CO_TRY(co_await source->pause_compaction());
   CO_TRY(co_await align(source, copy));
   if (copy->log_end_offset() >= source->log_end_offset()) co_return true;
   ReadRequest request;
@@ -107,6 +110,7 @@ Task<Result<FinishedCopy>> FutureLogs::finish(const Log* source) {
   if (found == logs_.end()) co_return fail(ErrorCode::kNotFound, source->partition().to_string());
   removed_.push_back(std::move(found->second));
   logs_.erase(found);
+  sources_.erase(source->partition());
   Log* const copy = removed_.back().get();
   copy->set_high_watermark(source->high_watermark());
   if (copy->log_start_offset() < source->log_start_offset())
@@ -117,7 +121,12 @@ Task<Result<FinishedCopy>> FutureLogs::finish(const Log* source) {
   co_return finished;
 }
 
+void FutureLogs::release_sources() {
+  for (const auto& [partition, source] : std::exchange(sources_, {})) source->resume_compaction();
+}
+
 Task<Result<void>> FutureLogs::remove(TopicPartition partition) {
+  if (const auto source = sources_.extract(partition)) source.mapped()->resume_compaction();
   const auto found = logs_.find(partition);
   if (found == logs_.end()) co_return Result<void>{};
   removed_.push_back(std::move(found->second));

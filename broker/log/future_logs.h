@@ -39,14 +39,18 @@ class FutureLogs {
   // Appends the next records of `source` to the copy, which is created if it does not exist.
   // Returns whether the copy has all records. `source` may change meanwhile, and may have been
   // truncated.
+  // Pauses the compaction of `source`, which must outlive the copy.
   Task<Result<bool>> copy(Log* source);
   // Call it when `source` does not change any more and copy() has returned true. Closes the copy.
+  // The compaction of `source` stays paused.
   Task<Result<FinishedCopy>> finish(const Log* source);
   // Removes the copy, if there is one.
   Task<Result<void>> remove(TopicPartition partition);
+  // Lets all sources be compacted again. Call it if no copy can be finished any more.
+  void release_sources();
 
  private:
-  Task<Result<Log*>> open(const Log* source);
+  Task<Result<Log*>> open(Log* source);
   // Removes the records that `source` does not have.
   Task<Result<void>> align(const Log* source, Log* copy);
 
@@ -57,6 +61,7 @@ class FutureLogs {
   const std::string directory_;
   InOrder<std::map<TopicPartition, std::unique_ptr<Log>>> logs_;
   InOrder<std::vector<std::unique_ptr<Log>>> removed_;  // suspended coroutines may use them
+  std::map<TopicPartition, Log*> sources_;              // their compaction is paused
 };
 
 }  // namespace faultline::log

@@ -65,9 +65,14 @@ class Log : public LogState {
   // reached.
   Task<Result<DirtyRange>> find_dirty_range(Offset cleaned_end);
   // Removes records superseded by a newer one with the same key. Returns the offset it reached,
-  // which is the start of the range if the log was truncated meanwhile. Fails with kCorrupt if a
-  // segment is damaged; that segment is left unchanged.
+  // which is the start of the range if the log was truncated or paused meanwhile. Fails with
+  // kCorrupt if a segment is damaged; that segment is left unchanged.
   Task<Result<Offset>> compact(DirtyRange range, size_t keys_max);
+  // During a pause, compaction changes nothing. A copy that is being made could otherwise keep a
+  // record and miss its tombstone.
+  Task<Result<void>> pause_compaction();
+  void resume_compaction() { is_compaction_paused_ = false; }
+  bool is_compaction_paused() const { return is_compaction_paused_; }
   // Reads all batches, checks the indexes, and emits the result as an event.
   Task<Result<void>> audit();
   void expire_producers();  // removes the state of idle producers
@@ -153,6 +158,7 @@ class Log : public LogState {
   uint64_t cuts_ = 0;  // number of truncations, so that readers notice one while they wait
   int64_t unflushed_records_ = 0;
   bool has_unfinished_append_ = false;
+  bool is_compaction_paused_ = false;
   bool is_closed_ = false;
   LeaderEpoch leader_epoch_ = -1;  // see begin_epoch()
   Mutex writing_;                  // held by appends, rolls and truncations

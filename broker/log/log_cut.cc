@@ -132,8 +132,12 @@ Task<Result<size_t>> Log::delete_oldest_segments() {
   CO_TRY_ASSIGN(const Mutex::Guard flushing, co_await flushing_.lock());
   CO_TRY(check_usable());
   // Write the producer snapshot at the new log start first: it covers the producers of the deleted
-  // segments.
-  if (recovery_point_ < segments_[choice.count].base_offset()) CO_TRY(co_await flush_in_turn());
+  // segments. Without the name of a new segment, a power loss could empty the log, which would then
+  // use its offsets again.
+  const Segment& first_kept = segments_[choice.count];
+  const bool is_only_new_left = &first_kept == &segments_.active() && has_unsynced_names_;
+  if (recovery_point_ < first_kept.base_offset() || is_only_new_left)
+    CO_TRY(co_await flush_in_turn());
   const Offset start_offset = std::max(log_start_offset_, segments_[choice.count].base_offset());
   int64_t bytes_left = 0;
   for (size_t i = choice.count; i < input.segments.size(); ++i)
@@ -214,6 +218,12 @@ Task<Result<std::vector<FinishedSegment>>> Log::finished_segments() {
   co_return finished;
 }
 
+Task<Result<void>> Log::pause_compaction() {
+  is_compaction_paused_ = true;
+  CO_TRY_ASSIGN(const Mutex::Guard writing, co_await writing_.lock());  // waits for a replacement
+  co_return Result<void>{};
+}
+
 // Reads and writes continue while segments are rewritten; only the replacement of the files takes
 // the locks.
 Task<Result<Offset>> Log::compact(DirtyRange range, size_t keys_max) {
@@ -264,8 +274,8 @@ Task<Result<bool>> Log::replace_segments(std::vector<Segment*> old, CompactedSeg
   const std::string path = cleaned->path(FileKind::kLog);
   const std::string from = path + std::string(kCleanedSuffix);
   const std::string swap = path + std::string(kSwapSuffix);
-  // The log was truncated, or retention deleted a segment, in the meantime.
-  if (cuts != cuts_ || std::ranges::any_of(old, &Segment::is_removed)) {
+  // The log was truncated, a copy has begun, or retention deleted a segment, in the meantime.
+  if (cuts != cuts_ || is_compaction_paused() || std::ranges::any_of(old, &Segment::is_removed)) {
     CO_TRY(co_await env_.disk.remove(from));
     co_return false;
   }

@@ -123,7 +123,7 @@ Task<Result<void>> LogDirectories::resolve_duplicates() {
       if (is_new) continue;
       std::pair<LogDirectory*, Log*> older(&directory, log);
       if (end_of_copy(*log) > end_of_copy(*place->second.second)) std::swap(older, place->second);
-      const Result<bool> is_set_aside = co_await older.first->logs->set_aside(id);
+      const Result<bool> is_set_aside = co_await older.first->logs->set_aside(id, true);
       if (!is_set_aside) CO_TRY(settle(*older.first, std::unexpected(is_set_aside.error())));
     }
   }
@@ -143,6 +143,7 @@ bool LogDirectories::was_clean() const {
 
 void LogDirectories::take_offline(LogDirectory& directory, const Error& error) {
   directory.failure = error.to_string();
+  if (directory.logs != nullptr) directory.logs->futures().release_sources();
   on_failure_(directory);
 }
 
@@ -265,6 +266,7 @@ Task<Result<void>> LogDirectories::finish_move(TopicPartition partition, Uuid ta
     CO_TRY_ASSIGN(is_complete, co_await copy(source, target));
   }
   Result<void> replaced = co_await replace(source, to->logs.get());
+  if (!replaced) source->resume_compaction();
   CO_TRY(noted(to->logs.get(), std::move(replaced)));
   Result<void> removed = co_await from->remove(std::move(partition), true);
   co_return noted(from, std::move(removed));

@@ -364,7 +364,7 @@ Task<Result<void>> LogManager::remove(TopicPartition partition, bool has_moved) 
   co_return Result<void>{};
 }
 
-Task<Result<bool>> LogManager::set_aside(TopicPartition partition) {
+Task<Result<bool>> LogManager::set_aside(TopicPartition partition, bool has_moved) {
   CO_TRY_ASSIGN(const Mutex::Guard turn, co_await changing_.lock());
   const std::string name = partition.to_string();
   const std::string path = join_path(options_.directory, name);
@@ -376,7 +376,7 @@ Task<Result<bool>> LogManager::set_aside(TopicPartition partition) {
     co_return false;
   }
   std::string suffix(kStraySuffix);
-  CO_TRY(co_await take_out(std::move(partition), std::move(suffix)));
+  CO_TRY(co_await take_out(std::move(partition), std::move(suffix), has_moved));
   co_return true;
 }
 
@@ -555,7 +555,8 @@ Task<Result<std::vector<Error>>> LogManager::compact(size_t keys_max) {
     DirtyRange worst;
     for (Log* log : logs()) {
       const TopicPartition& name = log->partition();
-      if (!log->config().is_compacted || uncompactable_.contains(name) || passed.contains(name))
+      if (!log->config().is_compacted || log->is_compaction_paused() ||
+          uncompactable_.contains(name) || passed.contains(name))
         continue;
       const auto cleaned = cleaned_.find(log->partition());
       const Offset cleaned_end = cleaned == cleaned_.end() ? 0 : cleaned->second;

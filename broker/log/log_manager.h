@@ -75,7 +75,8 @@ class LogManager final : public LogCuts {
   Task<Result<void>> remove(TopicPartition partition, bool has_moved = false);
   // Removes a partition that belongs to no known topic, but keeps its data in a directory named
   // "...-stray", which is never loaded again. Returns false if the directory is left alone.
-  Task<Result<bool>> set_aside(TopicPartition partition);
+  // `has_moved`: as for remove().
+  Task<Result<bool>> set_aside(TopicPartition partition, bool has_moved = false);
   // The folders whose names look like those of a broker, but which contain something else.
   const std::set<std::string>& left_alone() const { return left_alone_; }
   Task<Result<void>> truncate(TopicPartition partition, Offset offset) override;

@@ -37,6 +37,21 @@ TEST(Compaction, keeps_the_newest_record_of_each_key) {
 
 // Seed 12270038 of compaction-under-fire: a power loss took the end of one segment and left the
 // next, and recovery took the hole for the work of the cleaner.
+TEST(Compaction, changes_nothing_during_a_pause) {
+  CompactedLog table;
+  table.fill(100);
+  const auto batches = [&] { return read_all(table.storage, *table.log); };
+  const auto before = batches();
+  const DirtyRange range = *table.storage.run(table.log->find_dirty_range(0));
+  ASSERT_TRUE(table.storage.run(table.log->pause_compaction()));
+  ASSERT_TRUE(table.compact());
+  EXPECT_EQ(*table.storage.run(table.log->compact(range, kKeysMax)), range.from) << "begun before";
+  EXPECT_EQ(batches(), before);
+  table.log->resume_compaction();
+  ASSERT_TRUE(table.compact());
+  EXPECT_LT(batches().size(), before.size());
+}
+
 TEST(Compaction, a_segment_is_durable_before_the_next_one_begins) {
   CompactedLog story;
   story.fill(200);

@@ -183,6 +183,15 @@ TEST_F(LogDirectoriesTest, offsets_that_compaction_has_removed_may_be_missing_af
   EXPECT_TRUE(others[1].exists("log/t-0/" + std::string(kGapsMarkerFile)));
 }
 
+TEST_F(LogDirectoriesTest, a_log_is_not_compacted_while_it_is_copied) {
+  Log& source = create("t", id(2));
+  ASSERT_TRUE(append(source));
+  ASSERT_TRUE(storage.run(directories->copy(&source, id(3))));
+  EXPECT_TRUE(source.is_compaction_paused());
+  ASSERT_TRUE(storage.run(directories->all()[2].logs->futures().remove({"t", 0})));
+  EXPECT_FALSE(source.is_compaction_paused());
+}
+
 TEST_F(LogDirectoriesTest, a_copy_follows_when_its_source_is_truncated) {
   Log& old = create("t", id(2));
   for (int i = 0; i < 10; ++i) ASSERT_TRUE(append(old, 1));

@@ -46,6 +46,26 @@ TEST_F(LogRestartTest, a_power_loss_during_retention_costs_no_flushed_record) {
   }
 }
 
+TEST_F(LogRestartTest, a_power_loss_while_all_records_are_deleted_reuses_no_offset) {
+  LogOptions options = Storage::options();
+  options.config.segment_bytes = 500;
+  options.was_clean = false;
+  bool was_whole = false;
+  for (uint64_t story = 0; !was_whole; ++story) {
+    ASSERT_LT(story, 4000u);
+    options.directory = fmt::format("data/t-{}", story);
+    auto log = open(options);
+    for (int i = 0; i < 2; ++i) append(*log, {.value_size = 400});
+    ASSERT_TRUE(storage.run(log->flush()));
+    storage.disk.die_at(storage.disk.op_count() + 1 + story / 8, story);
+    was_whole = storage.run_or_die(log->delete_records_before(2)) &&
+                storage.run_or_die(log->delete_old_segments());
+    log.reset();
+    storage.disk.lose_power(story, false);
+    ASSERT_EQ(open(options)->log_end_offset(), 2) << "story " << story;
+  }
+}
+
 TEST_F(LogRestartTest, batches_larger_than_a_chunk_are_recovered_and_read) {
   LogOptions options = Storage::options();
   options.config.index_interval_bytes = 100;
