@@ -13,6 +13,15 @@ namespace {
 constexpr Duration kLongWait = seconds(3600);
 // Delay before partitions that could not be hosted are retried.
 constexpr Duration kLookAgain = seconds(1);
+constexpr Duration kMoveAgain = milliseconds(100);
+
+// Returns whether the controller may have a newer ISR than `known`. After a move, the leader starts
+// again from `known`, and would commit records without a replica that has joined since.
+bool is_changing_isr(const replication::Partition& replica, const metadata::PartitionImage& known) {
+  const replication::LeaderState& leader = replica.leader;
+  return replica.leads &&
+         (!leader.proposed.empty() || leader.partition_epoch > known.partition_epoch);
+}
 constexpr size_t kNewAtOnce = 10;  // partitions, about 10 ms each
 
 // Copies `now` if it differs. Returns whether it did.
@@ -230,7 +239,8 @@ Task<void> PartitionHost::run() {
     if (has_work) continue;
     followed_to_ = taken;
     followed_.ring();
-    const Instant until = std::min(look_again_at_, parts_.env.clock.now() + kLongWait);
+    const Duration wait = parts_.moves.has_copied() ? kMoveAgain : kLongWait;
+    const Instant until = std::min(look_again_at_, parts_.env.clock.now() + wait);
     const Result<void> woken = co_await parts_.metadata.changed().wait_until(until);
     if (!woken) co_return;
   }
@@ -397,16 +407,21 @@ Task<Result<void>> PartitionHost::drop_offline() {
 Task<Result<void>> PartitionHost::finish_moves() {
   if (image_.topics.empty()) co_return Result<void>{};  // see look_again_soon()
   Result<void> all_hosted;
+  std::set<TopicPartition> postponed;
   // While a move ends, other copies may become complete. Nothing else would wake this fiber then.
   for (auto copied = parts_.moves.take_copied(); !copied.empty();
        copied = parts_.moves.take_copied()) {
     for (const TopicPartition& id : copied) {
       const metadata::TopicImage* topic = image_.find_topic(id.topic);
       const Uuid target = parts_.moves.target_of(id);
-      const bool is_hosted = parts_.replicas.find(id.topic, id.partition) != nullptr;
-      if (topic == nullptr || !is_hosted || target.is_zero()) continue;
-      const LeaderEpoch epoch = topic->partitions.at(id.partition).leader_epoch;
-      parts_.coordinators.resign(id, epoch + 1);
+      const replication::Partition* const replica = parts_.replicas.find(id.topic, id.partition);
+      if (topic == nullptr || replica == nullptr || target.is_zero()) continue;
+      const metadata::PartitionImage& known = topic->partitions.at(id.partition);
+      if (is_changing_isr(*replica, known)) {
+        postponed.insert(id);
+        continue;
+      }
+      parts_.coordinators.resign(id, known.leader_epoch + 1);
       CO_TRY(co_await parts_.replicas.remove(id));
       const Result<void> moved = co_await parts_.logs.finish_move(id, target);
       if (!moved && moved.error().code == ErrorCode::kCancelled) co_return moved;
@@ -419,6 +434,7 @@ Task<Result<void>> PartitionHost::finish_moves() {
       if (parts_.replicas.find(id.topic, id.partition) == nullptr) new_.insert(id);
     }
   }
+  parts_.moves.postpone(std::move(postponed));
   co_return all_hosted;
 }
 

@@ -40,6 +40,9 @@ class ReplicaMoves {
   const std::map<TopicPartition, Uuid>& targets() const { return targets_; }
   // Returns the partitions whose copies are complete, or nearly so.
   std::set<TopicPartition> take_copied() { return std::exchange(copied_, {}); }
+  // Makes take_copied() return these partitions again.
+  void postpone(std::set<TopicPartition> partitions) { copied_.merge(partitions); }
+  bool has_copied() const { return !copied_.empty(); }
   // Ends the move, complete or not.
   void forget(const TopicPartition& partition) { targets_.erase(partition); }
   Task<Result<void>> abort();
