@@ -107,6 +107,7 @@ Task<Result<void>> Transactions::pause(KeyType type, KafkaError error) {
   const bool may_have_moved =
       error == KafkaError::kNetworkException || wire::needs_metadata_refresh(error);
   if (may_have_moved) coordinators_.erase(type);
+  if (may_have_moved) ++doubts_;
   // Like Kafka's producer, this never waits longer: a producer that takes over a transactional.id
   // while another writes has to get in between two of its transactions.
   const Result<void> slept = co_await env_.sleep(cluster_.backoff(1));
@@ -180,6 +181,7 @@ Task<Result<TransactionOutcome>> Transactions::end(bool is_commit) {
     return error == KafkaError::kNone || error == KafkaError::kInvalidTxnState ||
            is_fenced(error) || is_refused_for_good(error);
   };
+  const uint64_t doubts = doubts_;
   CO_TRY_ASSIGN(const wire::EndTxnResponse response,
                 co_await settle(KeyType::kTransaction, config_.transactional_id, std::move(request),
                                 is_final));
@@ -189,8 +191,9 @@ Task<Result<TransactionOutcome>> Transactions::end(bool is_commit) {
   }
   if (is_refused_for_good(response.error_code)) co_return refused(response.error_code);
   // If the producer is fenced, the transaction ended before another producer took over, perhaps as
-  // requested. Otherwise the coordinator aborted it because it took too long.
-  const bool is_unknown = is_commit && is_fenced(response.error_code);
+  // requested. Otherwise the coordinator aborted it because it took too long, or the error is from
+  // a former coordinator, whose successor may have accepted an earlier attempt.
+  const bool is_unknown = is_commit && (is_fenced(response.error_code) || doubts_ != doubts);
   co_return is_unknown ? TransactionOutcome::kUnknown : TransactionOutcome::kAborted;
 }
 

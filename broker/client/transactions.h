@@ -18,7 +18,7 @@ namespace faultline::client {
 enum class TransactionOutcome : uint8_t {
   kCommitted,
   kAborted,
-  kUnknown,  // another producer took over the transactional.id; either may have happened
+  kUnknown,  // the producer was fenced, or its coordinator replaced; either may have happened
 };
 
 // All tasks fail with kCancelled; with kUnsupported if a broker is older than Kafka 4.0; and with
@@ -62,6 +62,7 @@ class Transactions {
   Cluster cluster_;
   std::map<KeyType, Endpoint> coordinators_;
   ProducerIdentity identity_;
+  uint64_t doubts_ = 0;  // attempts that a coordinator may have carried out without a reply
 };
 
 }  // namespace faultline::client
