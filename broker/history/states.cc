@@ -9,6 +9,7 @@ template struct Codec<history::LogRebuilt>;
 template struct Codec<history::AbortedListed>;
 template struct Codec<history::InSyncProposed>;
 template struct Codec<history::BrokerDecided>;
+template struct Codec<history::ReplicasDecided>;
 template struct Codec<history::GroupDecided>;
 template struct Codec<history::OffsetsLoaded>;
 template struct Codec<history::TransactionLoaded>;

@@ -102,6 +102,23 @@ struct BrokerDecided {
   bool operator==(const BrokerDecided&) const = default;
 };
 
+// The controllers have given a partition other replicas. While it moves, it has the old and the new
+// ones. Emitted by the active controller, before the PartitionDecided of the same change.
+struct ReplicasDecided {
+  static constexpr MessageSpec kSpec = event_spec("controller.replicas");
+  static constexpr EventType kType = event_type<ReplicasDecided>(0x1117, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  int32_t partition_epoch = 0;
+  std::vector<int32_t> replicas;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("partition_epoch", partition_epoch);
+    a.field("replicas", replicas);
+  }
+};
+
 // A step of its coordinator has changed the state, the generation or the size of a group of the
 // classic protocol.
 struct GroupDecided {

@@ -24,6 +24,15 @@ bool elects_uncleanly(const metadata::MetadataImage& image,
   return !has_leader(found->second.isr) && !has_leader(found->second.eligible_leader_replicas);
 }
 
+void note_cleared(const metadata::MetadataImage& before, const wire::ClearElrRecord& record,
+                  FoldNotes& notes) {
+  for (const auto& [name, topic] : before.topics) {
+    if (!record.topic_name.empty() && name != record.topic_name) continue;
+    for (const auto& [index, partition] : topic.partitions)
+      if (!partition.eligible_leader_replicas.empty()) notes.changed.emplace_back(topic.id, index);
+  }
+}
+
 // `before`: the image without the record.
 void note_record(const metadata::MetadataImage& before, const metadata::MetadataRecord& record,
                  FoldNotes& notes) {
@@ -31,8 +40,11 @@ void note_record(const metadata::MetadataImage& before, const metadata::Metadata
     notes.changed.emplace_back(made->topic_id, made->partition_id);
   if (const auto* change = std::get_if<wire::PartitionChangeRecord>(&record)) {
     notes.changed.emplace_back(change->topic_id, change->partition_id);
+    if (change->replicas) notes.reassigned.insert(notes.changed.back());
     if (elects_uncleanly(before, *change)) ++notes.unclean_elections;
   }
+  if (const auto* clear = std::get_if<wire::ClearElrRecord>(&record))
+    note_cleared(before, *clear, notes);
   const auto* feature = std::get_if<wire::FeatureLevelRecord>(&record);
   if (feature != nullptr && feature->name == "metadata.version")
     notes.metadata_version = std::max(notes.metadata_version, feature->feature_level);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -15,8 +16,9 @@ using ChangedPartition = std::pair<Uuid, int32_t>;
 
 struct FoldNotes {
   std::vector<ChangedPartition> changed;
-  int64_t unclean_elections = 0;  // of leaders that may lack committed records
-  int16_t metadata_version = 0;   // the highest level that a record has set
+  std::set<ChangedPartition> reassigned;  // those of them that have other replicas
+  int64_t unclean_elections = 0;          // of leaders that may lack committed records
+  int16_t metadata_version = 0;           // the highest level that a record has set
 };
 
 // Applies the records in `bytes`, a sequence of complete batches, to the image. Skips records

@@ -84,13 +84,17 @@ history::ControllerState state_told(const QuorumState& now, const epochs::LogVie
   return state;
 }
 
-void tell_decided(Probe& probe, const metadata::MetadataImage& image,
-                  const std::vector<ChangedPartition>& changed) {
-  for (const auto& [topic_id, number] : changed) {
+void tell_decided(Probe& probe, const metadata::MetadataImage& image, const FoldNotes& notes) {
+  for (const auto& [topic_id, number] : notes.changed) {
     const metadata::TopicImage* topic = image.find_topic(topic_id);
     if (topic == nullptr) continue;  // deleted by a later record
     const metadata::PartitionImage& partition = topic->partitions.at(number);
-    emit(probe, history::partition_entity(topic->name, number),
+    const uint64_t entity = history::partition_entity(topic->name, number);
+    if (notes.reassigned.contains({topic_id, number}))
+      emit(probe, entity,
+           history::ReplicasDecided{topic->name, number, partition.partition_epoch,
+                                    partition.replicas});
+    emit(probe, entity,
          history::PartitionDecided{topic->name, number, partition.leader, partition.leader_epoch,
                                    partition.partition_epoch, partition.isr,
                                    partition.eligible_leader_replicas,
@@ -431,7 +435,7 @@ Task<Result<void>> MetadataQuorum::apply_committed() {
     snapshots_.count(static_cast<int64_t>(committed.size()));
   }
   if (state_.role == Role::kLeader) {
-    tell_decided(env_.probe, image_, notes.changed);
+    tell_decided(env_.probe, image_, notes);
     for (const history::BrokerDecided& now : registrations_in(image_))
       if (std::ranges::count(before_fold, now) == 0) emit(env_.probe, 0, now);
     unclean_elections_ += notes.unclean_elections;
