@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "broker/env/env.h"
+#include "broker/env/task.h"
 
 namespace faultline {
 
