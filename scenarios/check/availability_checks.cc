@@ -62,6 +62,22 @@ void AvailabilityChecks::on(const Moment&, const history::OperationAsked& event)
   if (event.what == history::OperationAsked::kReassignPartitions) moves_.push_back(event.detail);
 }
 
+void AvailabilityChecks::on(const Moment&, const history::ReplicasDecided& event) {
+  const TopicPartition id{event.topic, event.partition};
+  if (session_ns_ == 0 || !partitions_.contains(id) || event.partition_epoch < reassigned_[id])
+    return;
+  reassigned_[id] = event.partition_epoch;
+  replicas_[id] = {event.replicas.begin(), event.replicas.end()};
+}
+
+void AvailabilityChecks::on(const Moment& moment, const history::LogAppended& event) {
+  if (reassigned_.empty()) return;
+  const TopicPartition id{event.topic, event.partition};
+  const int32_t node = moment.header.node;
+  if (reassigned_.contains(id) && std::ranges::count(partitions_.at(id).decided.in_sync, node) == 0)
+    copied_ns_[node] = moment.header.time_ns;
+}
+
 // A move reads "orders-0 orders-1 to b2, b3". Without names it concerns all partitions.
 bool AvailabilityChecks::was_moved(const TopicPartition& id) const {
   return std::ranges::any_of(moves_, [name = id.to_string() + " "](const std::string& move) {
@@ -192,11 +208,13 @@ void AvailabilityChecks::on(const Moment& moment, const history::RunEnded& event
   if (event.reason != history::RunEnded::kDone) return;
   for (const auto& [id, replicas] : replicas_) {
     const history::PartitionDecided& decided = partitions_.at(id).decided;
-    if (decided.leader < 0 || was_moved(id)) continue;
+    if (decided.leader < 0 || (has_throttles_ && was_moved(id))) continue;
     for (const int32_t member : replicas) {
       count_check();
       if (std::ranges::find(decided.in_sync, member) != decided.in_sync.end()) continue;
-      const int64_t since = reach_.sound_since({member, decided.leader});
+      // A new replica may have much to copy.
+      const int64_t since = std::max(reach_.sound_since({member, decided.leader}),
+                                     was_moved(id) ? copied_ns_[member] : 0);
       if (since > moment.header.time_ns - kEchoNs - session_ns_) continue;
       Finding finding =
           finding_at(moment, {.partition = id}, "recovered-replica-back-in-sync", "",

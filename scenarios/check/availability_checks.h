@@ -30,6 +30,7 @@ class AvailabilityChecks final : public PropertyChecker {
       : PropertyChecker("L3"),
         session_ns_(facts.session_ns),
         lag_ns_(facts.lag_ns),
+        has_throttles_(facts.has_throttles),
         reach_(reach),
         partitions_(partitions) {}
 
@@ -38,6 +39,8 @@ class AvailabilityChecks final : public PropertyChecker {
   void on(const Moment& moment, const history::NodeCrashed&) { go_down(moment); }
   void on(const Moment& moment, const history::NodeStopped&) { go_down(moment); }
   void on(const Moment& moment, const history::OperationAsked& event);
+  void on(const Moment& moment, const history::ReplicasDecided& event);
+  void on(const Moment& moment, const history::LogAppended& event);
   void on(const Moment& moment, const history::RunEnded& event);
   // The partition's history must still have the previous decision.
   void on(const Moment& moment, const history::PartitionDecided& event);
@@ -67,6 +70,7 @@ class AvailabilityChecks final : public PropertyChecker {
 
   const int64_t session_ns_;
   const int64_t lag_ns_;
+  const bool has_throttles_;
   const Reachability& reach_;
   const Partitions& partitions_;
   std::map<TopicPartition, int64_t> leaderless_;  // when each lost its leader
@@ -76,7 +80,11 @@ class AvailabilityChecks final : public PropertyChecker {
   Lags ends_;
   Lags watermarks_;
   int64_t next_look_ns_ = 0;
-  std::map<TopicPartition, std::set<int32_t>> replicas_;  // replicas that were in sync at any time
+  // The replicas that were in sync at any time, or those of the latest reassignment.
+  std::map<TopicPartition, std::set<int32_t>> replicas_;
+  std::map<TopicPartition, int32_t> reassigned_;  // the partition epoch of that reassignment
+  std::map<int32_t, int64_t>
+      copied_ns_;  // by node: its last append to such a partition, while not in sync
   std::vector<std::string> moves_;  // requested reassignments: which partitions, and where to
 };
 

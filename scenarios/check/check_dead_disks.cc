@@ -20,7 +20,8 @@ class DeadDisksChecker final : public PropertyChecker {
     const bool is_dead_disk = event.what == "disk_death" && event.detail != kFirstDisk;
     has_dead_disks_ |= is_dead_disk;
     // A broker with other faults may have another reason to end.
-    const bool is_only_fault = active_[node].empty();
+    const bool is_only_fault = active_[node].empty() && !with_errors_.contains(node);
+    if (event.what == "disk_full" || event.what.ends_with("_error")) with_errors_.insert(node);
     active_[node].insert(event.fault);
     if (is_dead_disk && is_only_fault)
       dead_[node] = event.fault;
@@ -46,6 +47,7 @@ class DeadDisksChecker final : public PropertyChecker {
   static constexpr std::string_view kFirstDisk = "1";
   std::map<int32_t, std::set<uint32_t>> active_;  // node -> its faults that have not ended
   std::map<int32_t, uint32_t> dead_;              // node -> its only fault, if that is a dead disk
+  std::set<int32_t> with_errors_;  // nodes that may be restarted for an offline directory
   bool has_dead_disks_ = false;
 };
 

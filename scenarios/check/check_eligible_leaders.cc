@@ -2,8 +2,10 @@
 // I3. A wrong list of eligible leaders costs records only if several more faults follow.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -30,8 +32,33 @@ class EligibleLeadersChecker final : public PropertyChecker {
     may_pass_over_ |= event.what == history::OperationAsked::kReassignPartitions;
   }
 
+  // A replica on a failed disk cannot lead.
+  void on(const Moment& moment, const history::FaultInjected& event) {
+    const std::string& what = event.what;
+    brokers_[moment.header.node].has_disk_faults |=
+        what.starts_with("disk_") || what.ends_with("_error") || what == "read_only";
+  }
+  void on(const Moment& moment, const history::DiskDamaged&) {
+    brokers_[moment.header.node].has_disk_faults = true;
+  }
+  // A controller reports only the changes that it applies while it leads.
+  void on(const Moment&, const history::ControllerState& event) {
+    if (event.role != "leader" || event.epoch <= controller_epoch_) return;
+    controller_epoch_ = event.epoch;
+    for (auto& [id, broker] : brokers_) broker.is_active = false;
+  }
+  void on(const Moment&, const history::ReplicasDecided& event) { reassigned_ = event; }
+  // The same decision may change brokers, and their events follow those of the partitions.
+  void on(const Moment& moment, const TimePassed&) {
+    if (leaderless_.empty() || moment.header.time_ns == leaderless_.back().second.header.time_ns)
+      return;
+    for (const auto& [id, decision] : std::exchange(leaderless_, {}))
+      judge_leaderless(decision, id);
+  }
+
   void on(const Moment&, const history::BrokerDecided& event) {
     Broker& broker = brokers_[event.broker];
+    broker.is_active = event.state == history::BrokerDecided::kActive;
     if (std::exchange(broker.epoch, event.epoch) == event.epoch) return;
     broker.is_registered = true;
     for (const auto& [id, partition] : partitions_)
@@ -64,8 +91,10 @@ class EligibleLeadersChecker final : public PropertyChecker {
       if (std::ranges::count(event.in_sync, member) > 0)
         violated(finding_at(moment, {.partition = id}, "eligible-not-in-sync", "",
                             fmt::format("the controllers list node {} as both", member)));
+    if (reassigned_) judge_replicas(moment, event, *std::exchange(reassigned_, std::nullopt));
     // Changes that are committed together are reported as one.
     const bool is_next = event.partition_epoch == before.partition_epoch + 1;
+    if (is_next && event.leader < 0) leaderless_.emplace_back(id, moment);
     // `is_unclean` stays set until a leader has recovered.
     const bool is_unclean = event.is_unclean && event.leader >= 0 &&
                             event.leader != before.leader &&
@@ -78,6 +107,8 @@ class EligibleLeadersChecker final : public PropertyChecker {
   struct Broker {
     int64_t epoch = -1;
     bool is_down = false;
+    bool is_active = false;  // as the present controller has reported
+    bool has_disk_faults = false;
     bool is_registered = false;               // its last process
     std::set<TopicPartition> still_eligible;  // ever since that registration
   };
@@ -85,6 +116,28 @@ class EligibleLeadersChecker final : public PropertyChecker {
   void go_down(const Moment& moment) {
     brokers_[moment.header.node].is_down = true;
     brokers_[moment.header.node].still_eligible.clear();
+  }
+
+  void judge_replicas(const Moment& moment, const history::PartitionDecided& event,
+                      const history::ReplicasDecided& reassigned) {
+    for (const int32_t member : event.in_sync)
+      if (std::ranges::count(reassigned.replicas, member) == 0)
+        violated(finding_at(
+            moment, {.partition = {event.topic, event.partition}}, "only-replicas-in-sync", "",
+            fmt::format(
+                "the controllers remove the replica of node {}, and keep it in the in-sync set",
+                member)));
+  }
+
+  void judge_leaderless(const Moment& moment, const TopicPartition& id) {
+    const history::PartitionDecided& decided = partitions_.at(id);
+    if (decided.leader >= 0) return;
+    for (const int32_t member : decided.in_sync.empty() ? decided.eligible : decided.in_sync)
+      if (brokers_[member].is_active && !brokers_[member].has_disk_faults)
+        return violated(finding_at(moment, {.partition = id}, "eligible-replica-elected", "",
+                                   fmt::format("the controllers elect no leader, although node {} "
+                                               "is active and has all committed records",
+                                               member)));
   }
 
   // The controllers cannot know that a broker has lost anything before it is back.
@@ -101,6 +154,9 @@ class EligibleLeadersChecker final : public PropertyChecker {
 
   const bool trusts_unclean_stops_;
   bool may_pass_over_ = false;
+  int32_t controller_epoch_ = -1;
+  std::optional<history::ReplicasDecided> reassigned_;         // belongs to the next decision
+  std::vector<std::pair<TopicPartition, Moment>> leaderless_;  // by the latest decision
   std::map<int32_t, Broker> brokers_;
   std::map<TopicPartition, history::PartitionDecided> partitions_;
 };

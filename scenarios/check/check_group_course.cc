@@ -171,9 +171,11 @@ class ForwardChecker final : public PropertyChecker {
   void on(const Moment& moment, const history::PositionReset& event) {
     if (event.reason == "committed offset") return;
     Reached& reached = reached_[{reader_of(moment), partition_of(event)}];
+    // An earlier step back may not have been committed yet.
+    const bool is_behind = reached.reset_to >= 0 && reached.reset_to < reached.offset;
     if (reached.offset < 0)
       reached = {event.offset, moment.header.id};
-    else
+    else if (!is_behind || event.offset < reached.reset_to)
       reached.reset_to = event.offset;  // after it has committed the records in progress
   }
   void on(const Moment& moment, const history::CommitSent& event) {

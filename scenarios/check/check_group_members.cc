@@ -54,7 +54,7 @@ class OwnershipChecker final : public PropertyChecker {
     // A group that counts in epochs lets a removed member of the classic protocol keep its id.
     const bool may_be_back = in_epochs_.contains(event.group) && !entered_.contains(self);
     if (known != groups_[event.group].end() && known->second.id == event.member && !may_be_back) {
-      was_member(self);
+      was_member(self, UINT64_MAX, event.generation);
     } else {
       was_out(self);
     }
@@ -65,7 +65,7 @@ class OwnershipChecker final : public PropertyChecker {
   }
   void on(const Moment& moment, const history::GroupAssigned& event) {
     Member& member = member_of(moment, event.group, event.member);
-    member.generation = event.generation;
+    member.generation = member.assigned_in = event.generation;
     member.assigned = moment.header.id;
     member.partitions = {event.partitions.begin(), event.partitions.end()};
     for (const GroupPartition& partition : event.partitions) {
@@ -77,6 +77,14 @@ class OwnershipChecker final : public PropertyChecker {
     Member& member = member_of(moment, event.group, event.member);
     for (const GroupPartition& partition : event.partitions) member.partitions.erase(partition);
     if (event.reason == "lost") was_out(reader_of(moment));
+  }
+  // A generation is stored only with its assignment, so the next coordinator may use it again.
+  void on(const Moment&, const history::GroupDecided& event) {
+    if (in_epochs_.contains(event.group) || event.after.generation <= event.before.generation)
+      return;
+    for (auto& [reader, member] : groups_[event.group])
+      if (member.generation == event.after.generation && member.assigned_in < member.generation)
+        member.generation = member.assigned_in;
   }
   // Only members are allowed to commit.
   void on(const Moment& moment, const history::CommitSent&) {
@@ -101,11 +109,13 @@ class OwnershipChecker final : public PropertyChecker {
   struct Member {
     std::string id;
     int32_t generation = -1;
+    int32_t assigned_in = -1;  // the generation of its latest assignment
     EventId assigned = 0;
     std::set<GroupPartition> partitions;
   };
   struct Overlap {
     uint64_t number = 0;
+    int32_t generation = 0;
     Finding finding;
     std::set<Reader> in_doubt;  // readers that may not have been members then
   };
@@ -127,7 +137,8 @@ class OwnershipChecker final : public PropertyChecker {
       if (in_epochs_.contains(event.group) || takes_over(event.member, other.id)) {
         std::set<Reader> in_doubt{reader};
         if (event.generation <= other.generation) in_doubt.insert(self);
-        overlaps_.push_back({++last_overlap_, std::move(overlap), std::move(in_doubt)});
+        overlaps_.push_back(
+            {++last_overlap_, event.generation, std::move(overlap), std::move(in_doubt)});
       } else if (other.generation == event.generation) {
         violated(std::move(overlap));
       } else {
@@ -141,10 +152,13 @@ class OwnershipChecker final : public PropertyChecker {
     overlap.observed += "; one of them was removed from the group and does not know it yet";
     note(std::move(overlap));
   }
-  // Notes that the reader was a member during all overlaps up to number `last`.
-  void was_member(const Reader& reader, uint64_t last = UINT64_MAX) {
+  // Notes that the reader was a member during all overlaps up to number `last` and up to this
+  // generation: the reply with an older generation may have been on its way for long.
+  void was_member(const Reader& reader, uint64_t last, int32_t generation = INT32_MAX) {
     std::erase_if(overlaps_, [&](Overlap& overlap) {
-      if (overlap.number > last || overlap.in_doubt.erase(reader) == 0) return false;
+      if (overlap.number > last || overlap.generation > generation ||
+          overlap.in_doubt.erase(reader) == 0)
+        return false;
       const bool is_certain = overlap.in_doubt.empty();
       if (is_certain) violated(std::move(overlap.finding));
       return is_certain;

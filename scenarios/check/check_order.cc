@@ -2,6 +2,7 @@
 // H4. Within one incarnation, the later record of a producer has the higher offset, according to
 // its acks and to every reader. If no order is promised, a violation is only noted. Late copies are
 // not judged unless something removes duplicates: see may_be_late().
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -17,6 +18,13 @@ class OrderChecker final : public PropertyChecker {
  public:
   OrderChecker() : PropertyChecker("H4") {}
 
+  // As in Kafka, such a replica knows nothing of the producers of the deleted records, and stores
+  // their retries again.
+  void on(const Moment&, const history::LogStartMoved& event) {
+    if (event.reason != "started anew") return;
+    Offset& end = forgotten_[{event.topic, event.partition}];
+    end = std::max(end, event.start_offset);
+  }
   void on(const Moment& moment, const RecordAcked& acked) {
     const auto& [log, claim] = acked;
     compare(moment, log, claim, 0);
@@ -61,7 +69,7 @@ class OrderChecker final : public PropertyChecker {
             .observed = fmt::format("it is at offset {}", claim.offset),
             .events = {farthest.event, moment.header.id},
             .compared_with = {farthest.offset}};
-        if (is_promised) {
+        if (is_promised && std::min(claim.offset, farthest.offset) >= forgotten_[log.name()]) {
           violated(std::move(finding));
         } else {
           finding.kind = Finding::Kind::kNote;
@@ -93,6 +101,7 @@ class OrderChecker final : public PropertyChecker {
   };
 
   ByPartition<std::map<Key, Farthest>> farthest_;
+  std::map<TopicPartition, Offset> forgotten_;                 // below this offset, by some replica
   std::map<std::pair<uint32_t, int64_t>, Copy> first_copies_;  // by producer and send id
 };
 

@@ -55,6 +55,7 @@ class RecoveryChecker final : public PropertyChecker {
   }
   void on(const Moment& moment, const history::NodeStarted&) {
     crashed_.erase(moment.header.node);
+    expired_.erase(moment.header.node);
     for (auto& [entity, tails] : tails_)
       if (const auto own = tails.find(moment.header.node); own != tails.end())
         step_down(own->second);
@@ -62,6 +63,8 @@ class RecoveryChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const history::LogStartMoved& event) {
     starts_[moment.header.entity].insert(event.start_offset);
+    if (event.bytes_left >= 0)
+      expired_[moment.header.node][moment.header.entity] = event.start_offset;
   }
 
   void on(const Moment& moment, const InLog<history::LogRecovered>& in_log) {
@@ -83,7 +86,10 @@ class RecoveryChecker final : public PropertyChecker {
              fmt::format("the log still starts at offset {}", log.start_offset()),
              fmt::format("it starts at offset {}", event.start_offset));
     // After a kill the latest start may not have been written yet.
-    if (event.was_clean && event.start_offset < log.told_start() &&
+    // Retention goes on while a copy in another directory replaces the log.
+    const bool has_just_expired =
+        expired_[moment.header.node][moment.header.entity] == log.told_start();
+    if (event.was_clean && event.start_offset < log.told_start() && !has_just_expired &&
         !damaged_disks_.contains(log.node))
       report(moment, log.subject(event.start_offset, log.told_start()),
              "deleted-records-stay-deleted",
@@ -178,8 +184,8 @@ class RecoveryChecker final : public PropertyChecker {
                  const history::LogRecovered& event) {
     const auto& batches = log.batches();
     if (!event.scanned.empty() || event.end_offset == log.end_offset()) return;
-    // What was left beyond the new log start had not been synced.
-    if (event.end_offset < log.start_offset()) return;
+    // What was left beyond the new log start had not been synced. The start may be within a batch.
+    if (event.end_offset <= log.start_offset()) return;
     const size_t index = log.batch_index(event.end_offset);
     if (index < batches.size() && batches[index].batch.base_offset == event.end_offset) return;
     if (batches.empty() && event.end_offset <= log.end_offset()) return;
@@ -193,7 +199,10 @@ class RecoveryChecker final : public PropertyChecker {
     const LossCauses& world = log.causes();
     const Offset durable_end = std::min(world.flushed_end, world.damaged_from);
     const Offset kept_end = log.kept_end(event);
-    if (kept_end >= durable_end) return;
+    if (kept_end >= durable_end || world.damaged_from <= log.start_offset()) return;
+    // A follower that starts over beyond its end may have died when it had removed only its files.
+    const std::set<Offset>& starts = starts_[moment.header.entity];
+    if (!event.was_clean && starts.upper_bound(log.end_offset()) != starts.end()) return;
     // A follower may have truncated its files for a new leader, and died before it reported that.
     const Tail& tail = tail_of(moment);
     const bool may_be_cut = tail.leaders_end != kNoOffset && !event.was_clean;
@@ -206,6 +215,8 @@ class RecoveryChecker final : public PropertyChecker {
 
   std::map<uint64_t, std::map<int32_t, Tail>> tails_;  // by entity and node
   std::map<uint64_t, std::set<Offset>> starts_;        // by entity: all that any replica has had
+  // By node and entity: where retention has moved the start in the node's present process.
+  std::map<int32_t, std::map<uint64_t, Offset>> expired_;
   std::set<int32_t> crashed_;
   std::set<int32_t> damaged_disks_;  // by node: the file with the starts of logs may be lost
 };

@@ -22,6 +22,7 @@ struct AvailabilityFacts {
   bool has_fixed_voters = true;           // false: `controllers` lists all nodes that may vote
   int64_t session_ns = 0;                 // session timeout of a broker; 0: L3 is not checked
   int64_t lag_ns = 0;                     // replica.lag.time.max.ms
+  bool has_throttles = false;             // a new replica may have to wait for long
   std::vector<Disturbance> disturbances;  // of all machines, with their links to clients
   bool serves_clients = false;            // false: L4 is not checked
   std::set<int32_t> readers;              // nodes whose consumers read from leaders until they stop

@@ -65,7 +65,7 @@ using RecordedEvents = EventTypes<
     history::BrokerStarted, history::SentAgain, history::OldTimestamp, history::StreamRecordSeen,
     history::StreamsAsked, history::StreamState, history::ShareBegan, history::ShareTaken,
     history::ShareEnded, history::ShareHeard, history::LogRebuilt, history::InSyncProposed,
-    history::BrokerDecided, history::GroupDecided, history::OffsetsLoaded,
+    history::BrokerDecided, history::ReplicasDecided, history::GroupDecided, history::OffsetsLoaded,
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
     history::TopicReadBack>;
 

@@ -6,6 +6,16 @@
 namespace faultline::check {
 namespace {
 
+// Returns a compaction that rewrites nothing, and only permits gaps before `end`.
+history::LogCompacted gaps_before(const auto& event, Offset end) {
+  return {.topic = event.topic,
+          .partition = event.partition,
+          .start_offset = end,
+          .end_offset = end,
+          .left = {},
+          .bytes = {}};
+}
+
 std::string directory_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
 }  // namespace
@@ -83,12 +93,7 @@ void LogEvents::on(const Moment& moment, const history::LogCompacted& event) {
   partitions_.at(event.topic, event.partition).on_compacted(event);
   if (!is_cluster_) return;
   log_of(moment, event.topic, event.partition).on_compacted(event);
-  const history::LogCompacted gaps{.topic = event.topic,
-                                   .partition = event.partition,
-                                   .start_offset = event.end_offset,
-                                   .end_offset = event.end_offset,
-                                   .left = {},
-                                   .bytes = {}};
+  const history::LogCompacted gaps = gaps_before(event, event.end_offset);
   for (const int32_t node : nodes_)
     if (node != moment.header.node)
       copies_.at(event.topic, event.partition, node).on_compacted(gaps);
@@ -103,6 +108,10 @@ void LogEvents::on(const Moment& moment, const history::LogDeleted& event) {
   PartitionHistory& log = log_of(moment, event.topic, event.partition);
   if (!is_cluster_) bus_.publish(moment, PartitionDeleted{log, 0});
   log.on_deleted(moment);
+  // The node may get the partition again, from a leader that has compacted it.
+  if (is_cluster_)
+    log.on_compacted(
+        gaps_before(event, partitions_.at(event.topic, event.partition).compacted_end()));
 }
 
 void LogEvents::on(const Moment& moment, const history::BrokerAcked& event) {

@@ -43,6 +43,10 @@ void MarkerChecks::on(const Moment&, const history::LogCompacted& event) {
   end = std::max(end, event.end_offset);
 }
 
+void MarkerChecks::on(const Moment& moment, const history::LogRecovered& event) {
+  recovered_starts_[{moment.header.node, {event.topic, event.partition}}] = event.start_offset;
+}
+
 void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
   const TopicPartition partition{event.topic, event.partition};
   if (!logs_.leads(moment.header.node, partition)) return;
@@ -56,6 +60,8 @@ void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
                    fmt::format("the last stable offset is {}", event.last_stable_offset)));
   for (const LoggedTransaction& open : logs_.open_at(moment.header.node, partition)) {
     if (open.first_offset >= stable) continue;
+    // As in Kafka, a log that is rebuilt without a snapshot knows nothing of deleted records.
+    if (open.first_offset < recovered_starts_[{moment.header.node, partition}]) continue;
     // Compaction may have removed its records before its marker was lost.
     if (may_lack_marker({partition, open}) && open.first_offset < compacted_ends_[partition])
       continue;

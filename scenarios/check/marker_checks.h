@@ -21,6 +21,7 @@ class MarkerChecks final : public Checker {
       : logs_(logs), replaced_(replaced) {}
 
   void on(const Moment& moment, const history::LogCompacted& event);
+  void on(const Moment& moment, const history::LogRecovered& event);
   void on(const Moment& moment, const history::StableRead& event);
   void on(const Moment& moment, const history::LogTransaction& event);
   void on(const Moment& moment, const history::LeaderBegan& event);
@@ -67,6 +68,7 @@ class MarkerChecks final : public Checker {
   std::map<TopicPartition, int64_t> lost_ns_;  // time of the latest loss
   std::map<std::pair<TopicPartition, int64_t>, Offset> leaders_ends_;  // by the time they began
   std::map<TopicPartition, Offset> compacted_ends_;
+  std::map<std::pair<int32_t, TopicPartition>, Offset> recovered_starts_;  // by node
   std::map<ProducerId, Decision> decisions_;
   int64_t tail_ns_ = 0;
   int64_t bound_ns_ = 0;

@@ -108,8 +108,8 @@ const Removal* PartitionHistory::on_recovered(const Moment& moment,
     // If the disk returned the batch as it was, the damage did no harm. After a mere kill this
     // proves nothing, because the page cache may have hidden the damage.
     Offset& damaged = causes_.damaged_from;
-    const bool is_whole =
-        batch.base_offset <= damaged && damaged <= batch.last_offset && damaged < end_;
+    const bool is_whole = may_follow(damaged, std::max(damaged, batch.base_offset)) &&
+                          damaged <= batch.last_offset && damaged < end_;
     if (causes_.power_lost && is_whole) damaged = kNoOffset;
   }
   causes_.power_lost = false;
@@ -232,10 +232,14 @@ void PartitionHistory::on_disk_damaged(const history::DiskDamaged& event) {
   const bool is_beside = file != files_.end() && file->first != event.path &&
                          file->first.substr(0, file->first.rfind('.')) == stem;
   causes_.index_damaged |= is_beside;
+  if (event.why == "disk_lost")
+    causes_.damaged_from = std::min(causes_.damaged_from, start_);  // with all files
   const auto [first, last] = batches_in(event.path, event.offset, event.length);
   if (first == last) return;
-  Offset& from = causes_.damaged_from;
-  from = std::min(from, batches_[first].batch.base_offset);
+  // Recovery ends the log after the previous batch, also if compaction has left a gap there.
+  const Offset base = batches_[first].batch.base_offset;
+  const Offset kept_end = first == 0 ? start_ : batches_[first - 1].batch.last_offset + 1;
+  causes_.damaged_from = std::min({causes_.damaged_from, base, kept_end});
 }
 
 Slot* PartitionHistory::slot(Offset offset) {

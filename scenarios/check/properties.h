@@ -52,11 +52,12 @@ inline constexpr Property kProperties[] = {
      "newest-of-each-key"},
     {"S4", "retention deletes only what its limits allow",
      "Records are deleted from the head of a log only when they are older, or the log is larger, "
-     "than the retention settings of the topic allow.",
+     "than the retention settings of the topic allow. A deletion on request is confirmed only when "
+     "all in-sync replicas have made it.",
      "legal-retention"},
     {"L1", "everything works again after the last fault",
      "After the faults, each send is acked within the bound, every acked record is read, and the "
-     "operations of administrators are carried out.",
+     "operations of administrators are carried out and stay in effect.",
      "live-after-heal"},
     {"L2", "controllers that can talk have a leader",
      "If most controllers work and can reach each other within a second, one of them leads after "
@@ -67,8 +68,8 @@ inline constexpr Property kProperties[] = {
      "replaced as soon as its session has expired.",
      "used-replicas"},
     {"L4", "what works serves its clients",
-     "Even during faults, a partition acks sends and returns records, and a group reads all its "
-     "partitions, if everything that they need works.",
+     "Even during faults, a partition acks sends and returns records, and a group keeps its "
+     "members and reads all its partitions, if everything that they need works.",
      "served-clients"},
     {"D1", "a dead disk costs only its own partitions",
      "If one of several disks of a broker fails, the broker continues with the others, unless it "
@@ -139,7 +140,8 @@ inline constexpr Property kProperties[] = {
      "members of its group die.",
      "whole-windows"},
     {"T1", "aborted means absent",
-     "A read_committed consumer gets no records of a transaction that is open or aborted.",
+     "A read_committed consumer gets no records of a transaction that is open or aborted, and does "
+     "not begin to read within an open one.",
      "aborted-means-absent"},
     {"T2", "all of a transaction or nothing",
      "A read_committed consumer gets all records of a transaction, or none.", "whole-transactions"},

@@ -112,9 +112,16 @@ void ReplicaChecks::on(const Moment& moment, const history::LogDeleted& event) {
   partition.forget(moment.header.node);
   // If the replica was only moved to another node, the partition's history continues.
   const std::vector<int32_t>& in_sync = partition.decided.in_sync;
+  const bool is_without_leader =
+      partition.decided.partition_epoch > 0 && !deleted_.contains(event.topic);
   const bool has_moved =
-      !in_sync.empty() && std::ranges::find(in_sync, moment.header.node) == in_sync.end();
+      in_sync.empty() ? is_without_leader : std::ranges::count(in_sync, moment.header.node) == 0;
   if (!has_moved) partition.begin_anew();
+}
+
+void ReplicaChecks::on(const Moment&, const history::OperationAsked& event) {
+  if (event.what == history::OperationAsked::kDeleteTopic) deleted_.insert(event.topic);
+  if (event.detail.contains("min.insync.replicas=")) altered_min_isr_.insert(event.topic);
 }
 
 void ReplicaChecks::each_copy_in(const std::string& path, auto&& change) {
@@ -237,7 +244,9 @@ void ReplicaChecks::on(const Moment& moment, const history::LeaderBegan& event) 
   const auto doubted = static_cast<int64_t>(partition.doubted().size());
   const bool is_in_doubt = partition.doubted().contains(node) && !partition.has_new_disk(node);
   const bool is_nowhere = partition.has_lost && !has_safe_copy;
-  partition.is_loss_permitted = doubted >= partition.min_in_sync && (is_in_doubt || is_nowhere);
+  // A new value makes the controllers forget the eligible leaders, so one replica may be left.
+  const int32_t copies = altered_min_isr_.contains(event.topic) ? 1 : partition.min_in_sync;
+  partition.is_loss_permitted = doubted >= copies && (is_in_doubt || is_nowhere);
   partition.trust(node);  // the log of the new leader defines what is committed
   const bool is_unclean = has_unclean_elections_ && partition.decided.is_unclean;
   if (!partition.has_lost || partition.is_loss_permitted || is_unclean) return;

@@ -6,6 +6,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,7 @@ class ReplicaChecks final : public Checker {
   void on(const Moment& moment, const history::LeaderEnded& event);
   void on(const Moment& moment, const history::WatermarkMoved& event);
   void on(const Moment& moment, const history::PartitionDecided& event);
+  void on(const Moment& moment, const history::OperationAsked& event);
   void on(const Moment& moment, const history::Polled& event);
   void on(const Moment& moment, const history::DiskLost& event);
   void on(const Moment& moment, const history::DiskDamaged& event);
@@ -71,6 +73,8 @@ class ReplicaChecks final : public Checker {
 
   const bool has_unclean_elections_;
   std::map<TopicPartition, ReplicaHistory> partitions_;
+  std::set<std::string> deleted_;          // topics
+  std::set<std::string> altered_min_isr_;  // topics
   std::unique_ptr<AvailabilityChecks> neglect_;
   Judge agreement_;
   Judge completeness_;

@@ -41,7 +41,10 @@ void TransactionChecks::on(const Moment& moment, const RecordsLost& lost) {
   loss.time_ns = moment.header.time_ns;
   for (const auto& [place, open] : logs_.open_at_leaders())
     if (place == partition) loss.open_from = std::min(loss.open_from, open.first_offset);
-  if (partition.topic == "__transaction_state") decisions_lost_ns_ = moment.header.time_ns;
+  if (partition.topic != "__transaction_state") return;
+  decisions_lost_ns_ = moment.header.time_ns;
+  for (const auto& [place, open] : logs_.open_at_leaders())
+    hanging_.emplace(place, open.first_offset);
 }
 
 void TransactionChecks::on(const Moment& moment, const history::TransactionBegun& event) {
@@ -157,6 +160,37 @@ void TransactionChecks::end(const Moment& moment, Transaction& transaction, Outc
   for (const uint64_t digest : transaction.records) {
     const Record& record = records_.at(digest);
     if (record.seen_at >= 0) judge_read(moment, transaction, record);
+  }
+}
+
+void TransactionChecks::on(const Moment& moment, const history::LogTransaction& event) {
+  // Until its marker, later transactions of the producer continue it without the coordinator.
+  if (event.end_offset >= 0 && hanging_.erase({partition_of(event), event.first_offset}) > 0)
+    decisions_lost_ns_ = moment.header.time_ns;
+  Offset& end = marked_[{partition_of(event), event.producer_id}];
+  end = std::max(end, event.end_offset);
+}
+
+// For such a reader the log ends at the last stable offset. If it began later, it would get only
+// a part of a transaction.
+void TransactionChecks::on(const Moment& moment, const history::PositionReset& event) {
+  const TopicPartition id = partition_of(event);
+  if (event.reason != "auto.offset.reset" || !careful_.contains(reader_of(moment)) ||
+      losses_.contains(id) || deleted_.contains(id.topic) || event.offset == 0)
+    return;
+  const auto start = starts_.find(id);
+  if (start != starts_.end() && event.offset <= start->second) return;
+  aborted_.count_check();
+  for (const auto& [partition, open] : logs_.open_at_leaders()) {
+    if (partition != id || open.first_offset >= event.offset) continue;
+    if (marked_[{id, open.producer}] > open.first_offset) continue;  // it was ended when it asked
+    Finding finding = finding_at(
+        moment, {.partition = id, .from = open.first_offset, .end = event.offset},
+        "start-before-open-transactions", "",
+        fmt::format("it begins at offset {}, and the transaction from offset {} is still open",
+                    event.offset, open.first_offset));
+    finding.events.insert(finding.events.begin(), open.begun);
+    return aborted_.violated(std::move(finding));
   }
 }
 

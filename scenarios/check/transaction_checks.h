@@ -40,6 +40,8 @@ class TransactionChecks final : public Checker {
   void on(const Moment& moment, const history::TransactionEnding& event);
   void on(const Moment& moment, const history::TransactionEnded& event);
   void on(const Moment& moment, const history::ReadsCommitted& event);
+  void on(const Moment& moment, const history::LogTransaction& event);
+  void on(const Moment& moment, const history::PositionReset& event);
   void on(const Moment& moment, const history::FetchSent& event);
   void on(const Moment& moment, const history::PassedOver& event);
   void on(const Moment& moment, const history::Polled& event);
@@ -123,8 +125,11 @@ class TransactionChecks final : public Checker {
   std::map<std::pair<ClientKey, int64_t>, uint64_t> sends_;  // unanswered sends; their digests
   std::map<TopicPartition, Offset> starts_;                  // log starts that have moved
   std::set<std::string> deleted_;                            // topics
+  std::map<std::pair<TopicPartition, ProducerId>, Offset> marked_;  // the last marker in any log
   std::map<TopicPartition, Loss> losses_;
-  int64_t decisions_lost_ns_ = -1;  // when coordinators lost records
+  // The first offsets of transactions that have been open since coordinators lost records.
+  std::set<std::pair<TopicPartition, Offset>> hanging_;
+  int64_t decisions_lost_ns_ = -1;  // the time of that loss, or of the last marker of these
   int64_t tail_ns_ = 0;
   Judge aborted_{"T1"};
   Judge whole_{"T2"};

@@ -156,6 +156,8 @@ check::AvailabilityFacts neglect_facts(const Scenario& scenario, const sim::Faul
   const int64_t session_ms = broker_integer(scenario, "broker.session.timeout.ms");
   if (session_ms < 2 * broker_integer(scenario, "broker.heartbeat.interval.ms")) return facts;
   facts.has_fixed_voters = !changes_quorum(scenario);
+  facts.has_throttles = std::ranges::any_of(
+      cluster.config, [](const auto& each) { return each.first.ends_with(".throttled.rate"); });
   facts.controllers =
       facts.has_fixed_voters ? controllers_of(scenario) : numbers_up_to(cluster.nodes().size());
   facts.session_ns = milliseconds(session_ms).ns;

@@ -8,6 +8,7 @@
 #include "broker/history/compaction.h"
 #include "broker/history/operations.h"
 #include "broker/history/quorum.h"
+#include "broker/history/states.h"
 #include "scenarios/check/replica_history.h"
 #include "tests/scenarios/check/story.h"
 
@@ -579,6 +580,19 @@ struct NeglectStory : ElectionStory {
     tell(1, history::LeaderBegan{"orders", 0, 1, 0});
   }
 };
+
+TEST(AvailabilityChecks, trip_on_a_new_replica_that_neither_copies_nor_gets_in_sync) {
+  for (const bool is_copying : {false, true}) {
+    NeglectStory story;
+    story.tell(4, history::NodeStarted{"b4"});
+    story.tell(5, history::OperationAsked{"reassign-partitions", "", "orders-0 to b2, b3, b4"});
+    story.tell(1, history::ReplicasDecided{"orders", 0, 1, {2, 3, 4, 1}});
+    decide(story, 1, 1, 1, {1, 2, 3});
+    story.pass(60);
+    if (is_copying) story.tell(4, history::LogAppended{"orders", 0, story.batch(0), 0, 100});
+    EXPECT_EQ(violated(story.end()), is_copying ? "" : "L3");
+  }
+}
 
 TEST(AvailabilityChecks, trip_on_a_broker_that_leaves_the_isr_for_no_reason) {
   for (const char* what : {"", "pause", "half_open"}) {

@@ -180,6 +180,44 @@ TEST(Steps, an_eligible_replica_is_not_in_sync) {
   EXPECT_TRUE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {2}, false}, "eligible-not-in-sync"));
 }
 
+TEST(Steps, a_replica_that_is_removed_leaves_the_in_sync_set) {
+  for (const int32_t member : {2, 3}) {
+    Story story(cluster());
+    story.tell(1, ReplicasDecided{"orders", 0, 9, {1, 2}});
+    story.tell(1, PartitionDecided{"orders", 0, 1, 4, 9, {1, member}, {}, false});
+    EXPECT_EQ(breach(story, "only-replicas-in-sync").empty(), member == 2);
+  }
+}
+
+TEST(Steps, an_eligible_replica_on_an_active_broker_is_elected) {
+  for (const std::string state : {"active", "fenced", "stopping"}) {
+    for (const bool has_bad_disk : {false, true}) {
+      Story story(cluster());
+      story.tell(1, BrokerDecided{2, 20, state});
+      if (has_bad_disk) story.tell(2, FaultInjected{1, "disk_death", "2"});
+      story.tell(1, PartitionDecided{"orders", 0, 3, 4, 9, {3}, {2}, false});
+      story.tell(1, PartitionDecided{"orders", 0, -1, 5, 10, {}, {2, 3}, false});
+      story.time_ns += 1000;
+      EXPECT_EQ(breach(story, "eligible-replica-elected").empty(),
+                state != "active" || has_bad_disk);
+    }
+  }
+}
+
+TEST(Steps, a_reader_of_committed_records_does_not_begin_within_a_transaction) {
+  for (const Offset offset : {2, 3}) {
+    for (const bool has_ended : {false, true}) {
+      Story story;
+      story.tell(Story::kConsumer, ReadsCommitted{});
+      story.tell(Story::kProducer, TransactionBegun{"t"});
+      story.tell(1, LogTransaction{"orders", 0, 7, 0, 2, -1, "begun"});
+      if (has_ended) story.tell(1, LogTransaction{"orders", 0, 7, 0, 2, 4, "aborted"});
+      story.tell(Story::kConsumer, PositionReset{"orders", 0, offset, "auto.offset.reset"});
+      EXPECT_EQ(breach(story, "start-before-open-transactions").empty(), offset == 2 || has_ended);
+    }
+  }
+}
+
 TEST(Steps, a_broker_stays_eligible_only_after_a_clean_stop) {
   for (const bool was_clean : {false, true}) {
     for (const bool stays : {false, true}) {
