@@ -237,6 +237,9 @@ class AdminProgram final : public sim::Program {
     for (const auto& topic : response->results)
       for (const auto& partition : topic.partitions) {
         const bool is_elsewhere = partition.error_code == KafkaError::kReplicaNotAvailable;
+        // The directory is offline, and stays so until the broker restarts.
+        if (partition.error_code == KafkaError::kKafkaStorageError)
+          rejection_ = wire::to_string(partition.error_code);
         if (!is_elsewhere && !is_carried_out(partition.error_code)) co_return false;
       }
     co_return true;

@@ -225,8 +225,10 @@ AllRules rules_of(const Scenario& scenario) {
 class BrokerProgram final : public sim::Program, public BrokerView {
  public:
   // `network`: replaces the node's own network; may be null.
-  BrokerProgram(Env& env, server::BrokerConfig config, Network* network, RunSignals& signals)
-      : signals_(signals),
+  BrokerProgram(Env& env, server::BrokerConfig config, Network* network, sim::Machine& machine,
+                RunSignals& signals)
+      : machine_(machine),
+        signals_(signals),
         env_{env.executor, env.clock,  env.timers, network == nullptr ? env.network : *network,
              env.disk,     env.random, env.cpu,    env.probe},
         broker_(env_, std::move(config)),
@@ -235,6 +237,7 @@ class BrokerProgram final : public sim::Program, public BrokerView {
     const Result<void> started = co_await broker_.start();
     if (!started) co_return;  // the broker has reported why in an event
     auditing_.spawn(audit_when_asked());
+    if (!machine_.other_disks.empty()) auditing_.spawn(restart_for_offline_directory());
     has_started_ = true;
     const Result<void> ended = co_await broker_.run();
     has_started_ = false;
@@ -258,6 +261,19 @@ class BrokerProgram final : public sim::Program, public BrokerView {
     if (audited) ++signals_.logs_audited;
   }
 
+  // As in Kafka, a log directory stays offline after an error until the broker restarts. An
+  // operator restarts it, unless a disk has to be replaced first.
+  Task<void> restart_for_offline_directory() {
+    const auto is_dead = [](const auto& disk) { return disk->is_dead(); };
+    while (!broker_.logs().has_offline() || std::ranges::any_of(machine_.other_disks, is_dead)) {
+      const Result<void> slept = co_await env_.sleep(kLookAtDirectories);
+      if (!slept) co_return;
+    }
+    broker_.request_stop();
+  }
+
+  static constexpr Duration kLookAtDirectories = seconds(1);
+  sim::Machine& machine_;
   RunSignals& signals_;
   Env env_;
   server::Broker broker_;
@@ -389,7 +405,7 @@ std::unique_ptr<sim::Program> make_broker_program(Env& env, const Scenario& scen
   join_cluster(scenario, config);
   Network* network = nullptr;
   if (signals.security != nullptr) network = signals.security->broker(env, config);
-  return std::make_unique<BrokerProgram>(env, std::move(config), network, signals);
+  return std::make_unique<BrokerProgram>(env, std::move(config), network, machine, signals);
 }
 
 }  // namespace faultline::scenarios

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "broker/metadata/topic_name.h"
 #include "scenarios/run/topic_operations.h"
 
 namespace faultline::scenarios {
@@ -79,7 +80,8 @@ std::map<std::string, ExpectedTopic> expected_topics(
   for (size_t i = 0; i < confirmations.size(); ++i) {
     apply(scenario, scenario.operations[i], topics);
     for (const std::string& name : changed_by(scenario, scenario.operations[i])) {
-      if (confirmations[i] == Confirmation::kNever || late.contains(name)) doubtful.insert(name);
+      const bool is_open = confirmations[i] == Confirmation::kNever || late.contains(name);
+      if (is_open || metadata::is_internal_topic(name)) doubtful.insert(name);
       if (confirmations[i] == Confirmation::kLate) late.insert(name);
     }
   }

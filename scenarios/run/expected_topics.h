@@ -29,8 +29,8 @@ struct ExpectedTopic {
   std::map<int32_t, std::vector<int32_t>> replicas;  // of reassigned partitions
 };
 
-// `confirmations`: one for each operation that has begun. Leaves out topics whose state is in
-// doubt.
+// `confirmations`: one for each operation that has begun. Leaves out internal topics, and those
+// whose state is in doubt.
 std::map<std::string, ExpectedTopic> expected_topics(
     const Scenario& scenario, const std::vector<Confirmation>& confirmations);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The programs of consumers, and the one that creates the topics.
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -31,6 +32,7 @@ class ConsumerProgram final : public sim::Program {
         topics_(client.topics),
         record_time_(client.record_time),
         deadline_(milliseconds(client_integer(client, "application.deadline.ms"))),
+        retry_every_(client_integer(client, "application.retry.every")),
         consumer_(env, std::move(config), kNumber) {
     if (!is_subscriber_) consumer_.assign(std::move(partitions));
     const int64_t window_ms = client_integer(client, "application.windows.ms");
@@ -64,6 +66,7 @@ class ConsumerProgram final : public sim::Program {
       const Duration wait = std::min(kPollWait, time_.stop() - env_.clock.now());
       const Result<std::vector<client::ConsumedRecord>> records = co_await consumer_.poll(wait);
       if (records && windows_) windows_->follow(consumer_.terms());
+      if (records && retry_every_ > 0) retry(*records);
       if (records && record_time_ > Duration{})
         CO_TRY(co_await env_.sleep(record_time_ * static_cast<int64_t>(records->size())));
       if (records && windows_) CO_TRY(co_await count(&*records));
@@ -74,6 +77,18 @@ class ConsumerProgram final : public sim::Program {
       CO_TRY(co_await time_.sleep_until(env_.clock.now() + kRetryAfter));
     }
     co_return Result<void>{};
+  }
+
+  // In each partition, seeks back to the first record that fails. It fails only once.
+  void retry(const std::vector<client::ConsumedRecord>& records) {
+    std::set<TopicPartition> rewound;
+    for (const client::ConsumedRecord& record : records) {
+      if ((record.offset + 1) % retry_every_ != 0) continue;
+      const TopicPartition id{record.topic, record.partition};
+      if (record.offset < retried_to_[id] || !rewound.insert(id).second) continue;
+      retried_to_[id] = record.offset + 1;
+      consumer_.seek(id, record.offset);
+    }
   }
 
   Task<Result<void>> count(const std::vector<client::ConsumedRecord>* records) {
@@ -87,7 +102,9 @@ class ConsumerProgram final : public sim::Program {
   const bool is_subscriber_;  // the group assigns its partitions
   const std::vector<std::string> topics_;
   const Duration record_time_;
-  const Duration deadline_;  // 0: none
+  const Duration deadline_;    // 0: none
+  const int64_t retry_every_;  // 0: no record fails
+  std::map<TopicPartition, Offset> retried_to_;
   std::optional<WindowCounts> windows_;
   client::Consumer consumer_;
 };

@@ -125,6 +125,12 @@ constexpr auto kConsumerOnly = std::to_array<ConfigDef>({
             "works; 0: no limit.",
      .min = 0,
      .unit = Unit::kMilliseconds},
+    {.name = "application.retry.every",
+     .type = Type::kInt,
+     .default_value = "0",
+     .doc = "Not a Kafka setting: the consumer fails once at every n-th offset of a partition, and "
+            "seeks back to it, as an error handler does; 0: never.",
+     .min = 0},
     {.name = "application.windows.ms",
      .type = Type::kLong,
      .default_value = "0",
@@ -273,13 +279,18 @@ constexpr auto kStreamOnly = std::to_array<ConfigDef>({
 });
 
 // Configs that a stream sets for its processes.
-constexpr std::string_view kDecidedByStream[] = {
-    "application.deadline.ms", "application.windows.ms",
-    "auto.commit.interval.ms", "auto.offset.reset",
-    "enable.auto.commit",      "group.id",
-    "group.protocol",          "group.remote.assignor",
-    "isolation.level",         "partition.assignment.strategy",
-    "transactional.id"};
+constexpr std::string_view kDecidedByStream[] = {"application.deadline.ms",
+                                                 "application.retry.every",
+                                                 "application.windows.ms",
+                                                 "auto.commit.interval.ms",
+                                                 "auto.offset.reset",
+                                                 "enable.auto.commit",
+                                                 "group.id",
+                                                 "group.protocol",
+                                                 "group.remote.assignor",
+                                                 "isolation.level",
+                                                 "partition.assignment.strategy",
+                                                 "transactional.id"};
 
 // The settings of a member of a share group, besides those of every client. As in Kafka, it cannot
 // choose where it starts, its protocol or its session timeout: the brokers do.

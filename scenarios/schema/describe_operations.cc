@@ -53,12 +53,14 @@ void describe_partitions(Visitor& v, Operation& operation) {
                       .doc = "New number of partitions of the topic, for create-partitions.",
                       .required = true},
                      operation.partition_count, {1, 1'000'000});
-  v.partitions({.name = "partitions",
-                .doc = "The partitions, as \"topic-partition\".",
-                .applies = !is_of_cluster(operation.kind) && !is_of_topic(operation.kind),
-                .applies_to = "operations on partitions",
-                .default_text = "all"},
-               operation.partitions);
+  v.partitions(
+      {.name = "partitions",
+       .doc = "The partitions, as \"topic-partition\". Moving one of an internal topic, such as "
+              "__consumer_offsets-0, moves its coordinator.",
+       .applies = !is_of_cluster(operation.kind) && !is_of_topic(operation.kind),
+       .applies_to = "operations on partitions",
+       .default_text = "all"},
+      operation.partitions);
 }
 
 void describe_offsets(Visitor& v, Operation& operation) {

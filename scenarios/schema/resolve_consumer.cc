@@ -25,6 +25,7 @@ class ConsumerResolver {
 
   void resolve() {
     start();
+    if (client_integer(client_, "application.retry.every") > 0) retries();
     if (client_text(client_, "group.id").empty()) return alone();
     if (client_integer(client_, "application.windows.ms") > 0) windows();
     const std::string protocol = client_text(client_, "group.protocol");
@@ -48,6 +49,14 @@ class ConsumerResolver {
     if (!reset.starts_with(kByDuration)) return;
     const Result<Duration> parsed = parse_iso_duration(reset.substr(kByDuration.size()));
     if (!parsed) error("config.auto.offset.reset", parsed.error().detail, "by_duration:PT1H");
+  }
+
+  void retries() {
+    constexpr const char* kName = "config.application.retry.every";
+    if (client_.type != ClientType::kConsumer)
+      error(kName, "only a consumer seeks back", "a processor repeats its input with abort_every");
+    else if (client_integer(client_, "application.windows.ms") > 0)
+      error(kName, "a consumer that counts in windows would count these records twice");
   }
 
   void alone() {

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/metadata/topic_name.h"
 #include "scenarios/schema/config.h"
 #include "scenarios/schema/resolve.h"
 #include "scenarios/schema/units.h"
@@ -14,6 +15,18 @@ namespace faultline::scenarios {
 namespace {
 
 using enum OperationKind;
+
+// Returns the number of partitions with which the brokers create an internal topic, or 0 for any
+// other topic.
+int64_t internal_partitions(const Scenario& scenario, const std::string& topic) {
+  if (topic == metadata::kOffsetsTopicName)
+    return broker_integer(scenario, "offsets.topic.num.partitions");
+  if (topic == metadata::kTransactionsTopicName)
+    return broker_integer(scenario, "transaction.state.log.num.partitions");
+  if (topic == metadata::kShareStateTopicName)
+    return broker_integer(scenario, "share.coordinator.state.topic.num.partitions");
+  return 0;
+}
 
 class Checker {
  public:
@@ -30,7 +43,16 @@ class Checker {
             fmt::format("{} is too late: the workload ends at {}", format_duration(operation.at),
                         format_duration(scenario_.time)));
     if (!operation.topic.empty()) check_topic(operation, path);
-    for (const AssignedPartition& each : operation.partitions) check(each, path + ".partitions");
+    for (const AssignedPartition& each : operation.partitions) {
+      check(each, path + ".partitions");
+      const bool changes_offsets =
+          operation.kind == kDeleteRecords || operation.kind == kResetOffsets;
+      if (changes_offsets && internal_partitions(scenario_, each.topic) > 0)
+        error(path + ".partitions",
+              fmt::format(
+                  "topic \"{}\" is internal: its partitions can only be moved or get other leaders",
+                  each.topic));
+    }
     for (const std::string& replica : operation.replicas) check(replica, path + ".replicas");
     if (operation.kind == kReassignPartitions && operation.replicas.empty())
       error(path + ".replicas", "name the brokers that get the partitions");
@@ -130,14 +152,15 @@ class Checker {
 
   void check(const AssignedPartition& partition, const std::string& path) {
     if (partition.topic.empty()) return;  // reported when read
-    const auto topic = partitions_.find(partition.topic);
-    if (topic == partitions_.end())
-      error(path, fmt::format("topic \"{}\" does not exist", partition.topic));
-    else if (deleted_.contains(partition.topic))
-      error(path, fmt::format("topic \"{}\" has been deleted by then", partition.topic));
-    else if (partition.partition >= topic->second)
-      error(path, fmt::format("topic \"{}\" has only partitions 0 to {}", topic->first,
-                              topic->second - 1));
+    const std::string& topic = partition.topic;
+    const int64_t internal = internal_partitions(scenario_, topic);
+    if (internal == 0 && !partitions_.contains(topic))
+      return error(path, fmt::format("topic \"{}\" does not exist", topic));
+    if (deleted_.contains(topic))
+      return error(path, fmt::format("topic \"{}\" has been deleted by then", topic));
+    const int64_t count = internal > 0 ? internal : partitions_[topic];
+    if (partition.partition >= count)
+      error(path, fmt::format("topic \"{}\" has only partitions 0 to {}", topic, count - 1));
   }
   void check(const std::string& broker, const std::string& path) {
     const auto& brokers = scenario_.cluster.brokers;

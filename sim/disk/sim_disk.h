@@ -64,6 +64,9 @@ class SimDisk final : public Disk, private OpOwner, private Probe {
   void inject(DiskFaultSpec fault) { core_.faults().inject(std::move(fault)); }
   // Ends a fault: stalled operations resume, and damage to the medium is repaired.
   void end_fault(uint64_t fault);
+  bool is_dead() {
+    return core_.faults().find_active(DiskFaultKind::kDeath, "", kernel_.now()) != nullptr;
+  }
   DiskFaultEffects effects(uint64_t fault) const { return core_.faults().effects(fault); }
 
   // Simulates a journal error: see DiskCore::turn_read_only().

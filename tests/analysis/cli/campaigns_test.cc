@@ -53,7 +53,8 @@ INSTANTIATE_TEST_SUITE_P(
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
                     "poison-records", "queue-storm", "vanishing-clients", "unusual-settings",
-                    "idle-clients", "one-stays-down", "streams/errors-from-logs", "streams/alerts",
+                    "idle-clients", "one-stays-down", "busy-administrator", "restless-groups",
+                    "disk-storm", "controller-storm", "streams/errors-from-logs", "streams/alerts",
                     "streams/clicks-per-page", "streams/recommendations",
                     "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
@@ -97,6 +98,11 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"work-queue", {2, 43}},
       {"queue-storm", {1, 2, 12500033, 13500060, 14100056}},
       {"unusual-settings", {14100337, 14400174}},
+      {"busy-administrator",
+       {29, 39, 44, 106, 154, 613, 625, 711, 752, 823, 930, 940, 1358, 1444, 1676, 3291, 5193}},
+      {"controller-storm", {59}},
+      {"restless-groups", {310, 429}},
+      {"disk-storm", {1, 2, 5, 52, 208}},
       {"housekeeping", {14000070}},
       {"zombies", {12250063, 12270052}},
   };

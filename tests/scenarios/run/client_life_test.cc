@@ -85,6 +85,17 @@ TEST(ClientLife, consumers_read_from_their_start_to_their_stop) {
   EXPECT_TRUE(events_of<history::ClientStopped>(result, 4).empty());
 }
 
+TEST(ClientLife, a_consumer_seeks_back_once_to_each_record_that_fails) {
+  const RunResult result = play(R"({
+    "version": 1, "cluster": { "brokers": ["b1"] }, "topics": { "orders": {} },
+    "clients": [ { "id": "p1", "type": "producer", "topic": "orders", "rate": "10/s", "arrivals": "even", "stop": "1s" },
+                 { "id": "c1", "type": "consumer", "topic": "orders", "start": "2s",
+                   "config": { "auto.offset.reset": "earliest", "application.retry.every": 4 } } ],
+    "until": { "time": "3s" } })");
+  EXPECT_EQ(offsets_read(result, 3),
+            (std::vector<Offset>{0, 1, 2, 3, 4, 5, 6, 7, 3, 4, 5, 6, 7, 7}));
+}
+
 TEST(ClientLife, a_killed_client_starts_again_and_goes_on) {
   const RunResult result = play(R"({
     "version": 1, "cluster": { "brokers": ["b1"] }, "topics": { "orders": {} },

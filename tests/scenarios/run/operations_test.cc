@@ -50,6 +50,23 @@ TEST(Operations, move_a_partition_under_load) {
   EXPECT_EQ(decided.partition.leader, 3);
 }
 
+TEST(Operations, may_move_internal_partitions_but_not_cut_them) {
+  const auto problems_of = [](const std::string& operation) {
+    const std::string text =
+        R"({ "version": 1, "cluster": { "brokers": ["b1", "b2"] }, "topics": { "orders": {} },
+      "clients": [ { "id": "p1", "type": "producer", "topic": "orders" } ],
+      "operations": [ { "at": "1s", )" +
+        operation + " } ] }";
+    const ParseOutcome outcome = parse_scenario(text, "test.json");
+    return outcome.ok() ? std::string() : outcome.to_string();
+  };
+  EXPECT_EQ(problems_of(R"("do": "elect-leaders", "partitions": ["__consumer_offsets-49"])"), "");
+  EXPECT_TRUE(problems_of(R"("do": "elect-leaders", "partitions": ["__consumer_offsets-50"])")
+                  .contains("has only partitions 0 to 49"));
+  EXPECT_TRUE(problems_of(R"("do": "delete-records", "partitions": ["__transaction_state-0"])")
+                  .contains("is internal"));
+}
+
 TEST(Operations, bring_leaders_back_to_where_they_belong) {
   LastDecision decided;
   const Scenario scenario = with_operations(
