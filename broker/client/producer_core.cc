@@ -176,9 +176,9 @@ BatchOutcome PartitionCore::on_answer(const ProducerRules& rules, uint64_t id, K
         other.is_in_doubt = other.is_part_in_doubt = false;
     return BatchOutcome::kAcked;
   }
-  if (batch.has_expired) return give_up(rules, batch);
   if (!is_refusal(error)) batch.is_in_doubt = true;
   if (error == KafkaError::kNetworkException) batch.was_lost = true;
+  if (batch.has_expired) return give_up(rules, batch);
   // A batch of this size was not appended before, unless the limit has been lowered since.
   if (is_too_large(error)) batch.was_lost |= std::exchange(batch.is_in_doubt, false);
   bool may_retry = wire::is_retriable(error);

@@ -382,6 +382,22 @@ TEST_F(ProducerCore, a_batch_in_flight_expires_too) {
   EXPECT_TRUE(core.needs_new_epoch()) << "the sequence may have a gap";
 }
 
+// Both batches may still reach the broker on the old connection, after it has rejected the retry.
+TEST_F(ProducerCore, a_batch_behind_one_that_expired_without_an_answer_gets_no_new_sequence) {
+  introduce();
+  add(1);
+  CoreBatch later = batch(3);
+  later.expires = Instant{2 * kExpires.ns};
+  core.add(later);
+  ASSERT_EQ(take(), 2u);
+  ASSERT_EQ(take(), 3u);
+  core.take_expired(rules, kExpires);
+  answer(2, KafkaError::kNetworkException);
+  answer(3, KafkaError::kNetworkException);
+  ASSERT_EQ(take(kFirst, kLater), 3u);
+  EXPECT_EQ(answer(3, KafkaError::kOutOfOrderSequenceNumber), BatchOutcome::kUnknown);
+}
+
 TEST_F(ProducerCore, a_batch_that_never_left_is_not_counted_as_an_attempt) {
   rules.retries = 1;
   add(1);
