@@ -66,6 +66,7 @@ class OwnershipChecker final : public PropertyChecker {
   void on(const Moment& moment, const history::GroupAssigned& event) {
     Member& member = member_of(moment, event.group, event.member);
     member.generation = member.assigned_in = event.generation;
+    member.is_forgotten = false;
     member.assigned = moment.header.id;
     member.partitions = {event.partitions.begin(), event.partitions.end()};
     for (const GroupPartition& partition : event.partitions) {
@@ -109,7 +110,8 @@ class OwnershipChecker final : public PropertyChecker {
   struct Member {
     std::string id;
     int32_t generation = -1;
-    int32_t assigned_in = -1;  // the generation of its latest assignment
+    int32_t assigned_in = -1;   // the generation of its latest assignment
+    bool is_forgotten = false;  // its coordinator may have lost that assignment
     EventId assigned = 0;
     std::set<GroupPartition> partitions;
   };
@@ -134,7 +136,9 @@ class OwnershipChecker final : public PropertyChecker {
       Finding overlap = finding_in_group(
           moment, place(event.group, partition), "one-reader-per-partition",
           fmt::format("{} and {} both read it", event.member, other.id), {other.assigned});
-      if (in_epochs_.contains(event.group) || takes_over(event.member, other.id)) {
+      if (other.is_forgotten || groups_[event.group].at(self).is_forgotten) {
+        excuse(std::move(overlap));
+      } else if (in_epochs_.contains(event.group) || takes_over(event.member, other.id)) {
         std::set<Reader> in_doubt{reader};
         if (event.generation <= other.generation) in_doubt.insert(self);
         overlaps_.push_back(
@@ -182,7 +186,10 @@ class OwnershipChecker final : public PropertyChecker {
   // Forgets the generations: a coordinator that lost its records restarts them.
   void forget_generations() {
     for (auto& [group, members] : groups_)
-      for (auto& [reader, member] : members) member.generation = -1;
+      for (auto& [reader, member] : members) {
+        member.generation = -1;
+        member.is_forgotten = true;
+      }
   }
 
   std::map<std::string, std::map<Reader, Member>> groups_;
