@@ -19,12 +19,20 @@ class ControllersDetective : public Detective {
   // The events of one decision follow each other directly.
   void on_event() {
     const uint16_t kind = events_.header(index_).kind;
-    if (kind != PartitionDecided::kType.id && kind != BrokerDecided::kType.id) judge_changes();
+    if (kind != PartitionDecided::kType.id && kind != BrokerDecided::kType.id &&
+        kind != ReplicasDecided::kType.id)
+      judge_changes();
+  }
+
+  void on(const ReplicasDecided& event) {
+    reassigned_[id_of(event)] = event.replicas;
+    moved_.insert(id_of(event));
   }
 
   void on(const PartitionDecided& event) {
     before_.emplace(id_of(event), cluster_.decided(id_of(event)));
     partitions_.insert(id_of(event));
+    if (event.partition_epoch == 0) settled_[id_of(event)] = event.in_sync;
     if (!decision_) decision_ = index_;
   }
   void on(const BrokerDecided& event) {
@@ -58,7 +66,7 @@ class ControllersDetective : public Detective {
     if (!event.in_sync.empty()) min_in_sync_[id_of(event)] = event.min_in_sync;
   }
   void on(const OperationAsked& event) {
-    has_moves_ |= event.what == OperationAsked::kReassignPartitions;
+    if (event.detail.contains("min.insync.replicas=")) with_other_min_.insert(event.topic);
   }
   // A process that has not opened its logs leaves them as clean as they were.
   void on(const NodeCrashed&) { brokers_[node()].has_crashed |= brokers_[node()].is_serving; }
@@ -137,7 +145,7 @@ class ControllersDetective : public Detective {
     const std::string elect =
         fmt::format("elect {} to lead {}", name(after.leader), name_of(after));
     if (!after.is_unclean || contains(before.eligible, after.leader) ||
-        failure_.permits_unclean_elections || has_failed_disks_ || has_moves_ ||
+        failure_.permits_unclean_elections || has_failed_disks_ || moved_.contains(id_of(after)) ||
         after.partition_epoch != before.partition_epoch + 1)
       return {};
     for (const int32_t member : before.in_sync.empty() ? before.eligible : before.in_sync)
@@ -156,11 +164,13 @@ class ControllersDetective : public Detective {
       if (!partitions_.contains(id)) continue;
       std::string what = wrong_election(before, cluster_.decided(id));
       if (what.empty()) what = wrong_with(cluster_.decided(id));
+      if (what.empty()) what = wrong_move(before, cluster_.decided(id));
       if (what.empty()) what = wrong_change(before, cluster_.decided(id));
       if (!what.empty()) suspect(wrong_step(*decision_, "controllers", std::move(what)));
     }
     for (auto& [id, broker] : brokers_) broker.is_new = broker.is_unclean = false;
     before_.clear();
+    reassigned_.clear();
     decision_.reset();
   }
 
@@ -191,6 +201,25 @@ class ControllersDetective : public Detective {
     return {};
   }
 
+  // A reassignment removes the old replicas only when all others are in sync.
+  std::string wrong_move(const PartitionDecided& before, const PartitionDecided& after) {
+    const auto reassigned = reassigned_.find(id_of(after));
+    if (reassigned == reassigned_.end()) return {};
+    const std::vector<int32_t>& replicas = reassigned->second;
+    std::vector<int32_t>& settled = settled_[id_of(after)];
+    const auto is_kept = [&](int32_t member) { return contains(replicas, member); };
+    const auto old = std::ranges::find_if_not(settled, is_kept);
+    if (old == settled.end()) return {};
+    const int32_t removed = *old;
+    settled = replicas;
+    if (after.partition_epoch != before.partition_epoch + 1) return {};
+    for (const int32_t member : replicas)
+      if (!contains(after.in_sync, member))
+        return fmt::format("remove the replica of {} from {}, although {} is not in sync yet",
+                           name_of(after), name(removed), name(member));
+    return {};
+  }
+
   std::string wrong_change(const PartitionDecided& before, const PartitionDecided& after) {
     // Several changes may be committed together.
     if (before.topic.empty() || after.partition_epoch != before.partition_epoch + 1) return {};
@@ -204,6 +233,7 @@ class ControllersDetective : public Detective {
       if (!contains(before.in_sync, member) && !contains(before.eligible, member))
         return fmt::format("make {} eligible to lead {}, although it was not in sync", name(member),
                            id);
+    if (with_other_min_.contains(after.topic)) return {};  // which clears the eligible leaders
     // KIP-966: while too few are in sync, nothing is committed, so an eligible replica stays
     // complete.
     const bool is_short =
@@ -212,7 +242,8 @@ class ControllersDetective : public Detective {
       return fmt::format(
           "keep {} eligible to lead {}, although enough replicas are in sync to commit without it",
           names(after.eligible), id);
-    if (!is_short || after.is_unclean || has_failed_disks_ || has_moves_) return {};
+    if (!is_short || after.is_unclean || has_failed_disks_ || reassigned_.contains(id_of(after)))
+      return {};
     std::vector<int32_t> complete = before.eligible;
     if (after.in_sync.empty() || !after.eligible.empty())
       complete.insert(complete.end(), before.in_sync.begin(), before.in_sync.end());
@@ -235,8 +266,11 @@ class ControllersDetective : public Detective {
   std::map<TopicPartition, PartitionDecided> before_;  // the partitions that it affects
   std::map<TopicPartition, int32_t> min_in_sync_;
   std::map<TopicPartition, int32_t> last_leaders_;
+  std::map<TopicPartition, std::vector<int32_t>> reassigned_;  // by the decision that is being read
+  std::map<TopicPartition, std::vector<int32_t>> settled_;  // the replicas before the present move
+  std::set<TopicPartition> moved_;
+  std::set<std::string> with_other_min_;  // topics whose min.insync.replicas was changed
   bool has_failed_disks_ = false;
-  bool has_moves_ = false;
 };
 
 }  // namespace

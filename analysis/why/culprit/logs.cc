@@ -19,13 +19,21 @@ class LogsDetective : public Detective {
     const bool is_of_compaction = failure_.finding.rule == "newest-record-kept" ||
                                   failure_.finding.rule == "deletion-seen-in-time";
     const Offset offset = subject_.from;
-    if (!is_of_compaction || id_of(event) != subject_.partition || offset < event.start_offset ||
+    if (id_of(event) != subject_.partition || offset < event.start_offset ||
         offset >= event.end_offset)
       return;
     const auto holds_it = [offset](const history::Batch& each) {
       return each.base_offset <= offset && offset <= each.last_offset;
     };
-    if (std::ranges::none_of(event.left, holds_it))
+    const auto left = std::ranges::find_if(event.left, holds_it);
+    const StoredBatch* const written = cluster_.replica(node(), id_of(event)).batch_at(offset);
+    if (failure_.finding.rule == "one-record-per-offset" && left != event.left.end() &&
+        written != nullptr && left->crc != written->crc)
+      suspect(
+          fmt::format("compacts {} and rewrites the batch with offset {}, where another record is "
+                      "read afterwards",
+                      name_of(event), offset));
+    if (is_of_compaction && left == event.left.end())
       suspect(fmt::format("compacts {} and removes offset {}, the newest record of its key",
                           name_of(event), offset));
   }

@@ -210,6 +210,20 @@ TEST(CulpritInRequests, are_controllers_that_forget_an_eligible_leader) {
       "controllers remove b2 from the eligible leaders of orders-0");
 }
 
+TEST(CulpritInRequests, are_controllers_that_end_a_reassignment_too_early) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, PartitionDecided{"other", 0, 1, 0, 0, {1, 2}, {}, false});
+        run.wait(1);
+        run.add(
+            1, ReplicasDecided{"other", 0, 1, is_wrong ? std::vector{1, 3} : std::vector{1, 3, 2}});
+        run.add(1,
+                PartitionDecided{
+                    "other", 0, 1, 0, 1, is_wrong ? std::vector{1} : std::vector{1, 2}, {}, false});
+      },
+      "controllers remove the replica of other-0 from b2");
+}
+
 TEST(CulpritInRequests, is_a_consumer_that_skips_ahead_after_an_election) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
