@@ -107,7 +107,7 @@ Task<Result<void>> Transactions::pause(KeyType type, KafkaError error) {
   const bool may_have_moved =
       error == KafkaError::kNetworkException || wire::needs_metadata_refresh(error);
   if (may_have_moved) coordinators_.erase(type);
-  if (may_have_moved) ++doubts_;
+  if (may_have_moved) ++attempts_in_doubt_;
   // Like Kafka's producer, this never waits longer: a producer that takes over a transactional.id
   // while another writes has to get in between two of its transactions.
   const Result<void> slept = co_await env_.sleep(cluster_.backoff(1));
@@ -181,7 +181,7 @@ Task<Result<TransactionOutcome>> Transactions::end(bool is_commit) {
     return error == KafkaError::kNone || error == KafkaError::kInvalidTxnState ||
            is_fenced(error) || is_refused_for_good(error);
   };
-  const uint64_t doubts = doubts_;
+  const uint64_t in_doubt_before = attempts_in_doubt_;
   CO_TRY_ASSIGN(const wire::EndTxnResponse response,
                 co_await settle(KeyType::kTransaction, config_.transactional_id, std::move(request),
                                 is_final));
@@ -193,7 +193,8 @@ Task<Result<TransactionOutcome>> Transactions::end(bool is_commit) {
   // If the producer is fenced, the transaction ended before another producer took over, perhaps as
   // requested. Otherwise the coordinator aborted it because it took too long, or the error is from
   // a former coordinator, whose successor may have accepted an earlier attempt.
-  const bool is_unknown = is_commit && (is_fenced(response.error_code) || doubts_ != doubts);
+  const bool is_unknown =
+      is_commit && (is_fenced(response.error_code) || attempts_in_doubt_ != in_doubt_before);
   co_return is_unknown ? TransactionOutcome::kUnknown : TransactionOutcome::kAborted;
 }
 

@@ -62,7 +62,7 @@ class Transactions {
   Cluster cluster_;
   std::map<KeyType, Endpoint> coordinators_;
   ProducerIdentity identity_;
-  uint64_t doubts_ = 0;  // attempts that a coordinator may have carried out without a reply
+  uint64_t attempts_in_doubt_ = 0;
 };
 
 }  // namespace faultline::client

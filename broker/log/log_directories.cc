@@ -123,7 +123,8 @@ Task<Result<void>> LogDirectories::resolve_duplicates() {
       if (is_new) continue;
       std::pair<LogDirectory*, Log*> older(&directory, log);
       if (end_of_copy(*log) > end_of_copy(*place->second.second)) std::swap(older, place->second);
-      const Result<bool> is_set_aside = co_await older.first->logs->set_aside(id, true);
+      const Result<bool> is_set_aside =
+          co_await older.first->logs->set_aside(id, /*has_moved=*/true);
       if (!is_set_aside) CO_TRY(settle(*older.first, std::unexpected(is_set_aside.error())));
     }
   }

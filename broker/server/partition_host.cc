@@ -13,7 +13,8 @@ namespace {
 constexpr Duration kLongWait = seconds(3600);
 // Delay before partitions that could not be hosted are retried.
 constexpr Duration kLookAgain = seconds(1);
-constexpr Duration kMoveAgain = milliseconds(100);
+constexpr Duration kRetryPostponedMove = milliseconds(100);
+constexpr size_t kNewAtOnce = 10;  // partitions, about 10 ms each
 
 // Returns whether the controller may have a newer ISR than `known`. After a move, the leader starts
 // again from `known`, and would commit records without a replica that has joined since.
@@ -22,7 +23,6 @@ bool is_changing_isr(const replication::Partition& replica, const metadata::Part
   return replica.leads &&
          (!leader.proposed.empty() || leader.partition_epoch > known.partition_epoch);
 }
-constexpr size_t kNewAtOnce = 10;  // partitions, about 10 ms each
 
 // Copies `now` if it differs. Returns whether it did.
 template <class Part>
@@ -239,7 +239,7 @@ Task<void> PartitionHost::run() {
     if (has_work) continue;
     followed_to_ = taken;
     followed_.ring();
-    const Duration wait = parts_.moves.has_copied() ? kMoveAgain : kLongWait;
+    const Duration wait = parts_.moves.has_copied() ? kRetryPostponedMove : kLongWait;
     const Instant until = std::min(look_again_at_, parts_.env.clock.now() + wait);
     const Result<void> woken = co_await parts_.metadata.changed().wait_until(until);
     if (!woken) co_return;

@@ -112,10 +112,10 @@ void ReplicaChecks::on(const Moment& moment, const history::LogDeleted& event) {
   partition.forget(moment.header.node);
   // If the replica was only moved to another node, the partition's history continues.
   const std::vector<int32_t>& in_sync = partition.decided.in_sync;
-  const bool is_without_leader =
+  const bool still_exists =
       partition.decided.partition_epoch > 0 && !deleted_.contains(event.topic);
   const bool has_moved =
-      in_sync.empty() ? is_without_leader : std::ranges::count(in_sync, moment.header.node) == 0;
+      in_sync.empty() ? still_exists : std::ranges::count(in_sync, moment.header.node) == 0;
   if (!has_moved) partition.begin_anew();
 }
 

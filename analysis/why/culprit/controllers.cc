@@ -66,7 +66,7 @@ class ControllersDetective : public Detective {
     if (!event.in_sync.empty()) min_in_sync_[id_of(event)] = event.min_in_sync;
   }
   void on(const OperationAsked& event) {
-    if (event.detail.contains("min.insync.replicas=")) with_other_min_.insert(event.topic);
+    if (event.detail.contains("min.insync.replicas=")) altered_min_isr_.insert(event.topic);
   }
   // A process that has not opened its logs leaves them as clean as they were.
   void on(const NodeCrashed&) { brokers_[node()].has_crashed |= brokers_[node()].is_serving; }
@@ -233,7 +233,7 @@ class ControllersDetective : public Detective {
       if (!contains(before.in_sync, member) && !contains(before.eligible, member))
         return fmt::format("make {} eligible to lead {}, although it was not in sync", name(member),
                            id);
-    if (with_other_min_.contains(after.topic)) return {};  // which clears the eligible leaders
+    if (altered_min_isr_.contains(after.topic)) return {};  // which clears the eligible leaders
     // KIP-966: while too few are in sync, nothing is committed, so an eligible replica stays
     // complete.
     const bool is_short =
@@ -269,7 +269,7 @@ class ControllersDetective : public Detective {
   std::map<TopicPartition, std::vector<int32_t>> reassigned_;  // by the decision that is being read
   std::map<TopicPartition, std::vector<int32_t>> settled_;  // the replicas before the present move
   std::set<TopicPartition> moved_;
-  std::set<std::string> with_other_min_;  // topics whose min.insync.replicas was changed
+  std::set<std::string> altered_min_isr_;  // topics
   bool has_failed_disks_ = false;
 };
 
