@@ -48,18 +48,18 @@ TEST_F(LogRestartTest, a_power_loss_during_retention_costs_no_flushed_record) {
 
 TEST_F(LogRestartTest, a_power_loss_while_all_records_are_deleted_reuses_no_offset) {
   LogOptions options = Storage::options();
-  options.config.segment_bytes = 500;
+  options.config.retention_bytes = 0;
   options.was_clean = false;
   bool was_whole = false;
   for (uint64_t story = 0; !was_whole; ++story) {
     ASSERT_LT(story, 4000u);
     options.directory = fmt::format("data/t-{}", story);
     auto log = open(options);
-    for (int i = 0; i < 2; ++i) append(*log, {.value_size = 400});
+    append(*log, {.records = 2, .value_size = 100});  // one segment: a second removal would sync
     ASSERT_TRUE(storage.run(log->flush()));
     storage.disk.die_at(storage.disk.op_count() + 1 + story / 8, story);
-    was_whole = storage.run_or_die(log->delete_records_before(2)) &&
-                storage.run_or_die(log->delete_old_segments());
+    was_whole = storage.run_or_die(log->delete_old_segments()).has_value();
+    ASSERT_TRUE(!was_whole || log->log_start_offset() == 2);
     log.reset();
     storage.disk.lose_power(story, false);
     ASSERT_EQ(open(options)->log_end_offset(), 2) << "story " << story;
