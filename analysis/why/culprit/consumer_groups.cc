@@ -13,15 +13,12 @@ namespace {
 
 using Heartbeat = wire::ConsumerGroupHeartbeatRequest;
 
-// Shorter than any session, so the coordinator cannot have removed a member that it heard since.
-constexpr int64_t kRecentNs = 3'000'000'000;
-
 class ConsumerGroupsDetective : public Detective {
  public:
   using Detective::Detective;
 
   void on(const history::GroupJoining& event) {
-    groups_[event.group].session_ns = event.session_timeout_ms * 1'000'000;
+    groups_[event.group].session_ns = sessions_ns_[event.member] = event.session_timeout_ms * 1'000'000;
   }
 
   void on(const history::GroupAssigned& event) {
@@ -59,6 +56,7 @@ class ConsumerGroupsDetective : public Detective {
     Group& group = groups_[request.group_id];
     Member& member = group.members[request.member_id];
     member.node = exchange().client;
+    member.received_ns = now_ns();
     if (request.member_epoch == 0) change(group, member.given, {});
     if (request.member_epoch < 0) member.coordinator = -1;
     if (request.member_epoch <= 0 || request.topic_partitions)
@@ -86,6 +84,7 @@ class ConsumerGroupsDetective : public Detective {
         response.error_code == Error::kNone && request.member_epoch >= 0 ? node() : -1;
     if (member.coordinator < 0) return;
     member.answered = this_step();
+    member.safe_until_ns = member.received_ns + sessions_ns_[request.member_id];
     member.epoch = response.member_epoch;
     if (!response.assignment) return;
     const Partitions given = set_of(response.assignment->topic_partitions);
@@ -136,6 +135,8 @@ class ConsumerGroupsDetective : public Detective {
     int32_t node = -1;
     int32_t coordinator = -1;  // that accepted its last heartbeat, if one did
     Decision answered;
+    int64_t received_ns = 0;    // its last heartbeat
+    int64_t safe_until_ns = 0;  // the earliest end of its session
     int32_t epoch = 0;
     Partitions given;
     Partitions reported;
@@ -154,9 +155,11 @@ class ConsumerGroupsDetective : public Detective {
       for (const int32_t partition : topic.partitions) partitions.insert(id_in(topic, partition));
     return partitions;
   }
+  // Returns whether the session of the member cannot have expired. It begins with the request, and
+  // the response may wait for the log.
   bool is_recent(const Member& member) const {
     return !member.is_classic && member.coordinator == node() &&
-           now_ns() - member.answered.time_ns < kRecentNs;
+           now_ns() < member.safe_until_ns;
   }
   void change(Group& group, Partitions& partitions, Partitions to) const {
     for (const Partitions* side : {&partitions, &to})
@@ -203,6 +206,7 @@ class ConsumerGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
+  std::map<std::string, int64_t> sessions_ns_;  // by member
   std::map<std::string, Partitions> told_;  // ever, by member
   std::map<std::string, Partitions> read_;  // by member
   std::map<std::string, bool> unanswered_;  // the last heartbeat of each member

@@ -82,32 +82,45 @@ TEST(Difference, each_comparison_has_the_same_result_and_a_limit) {
   EXPECT_EQ(why_json(told), why_json(compared(scenario, 9)));
 }
 
+class ABrokerWithoutABug : public testing::TestWithParam<std::string> {};
+
 // CAMPAIGN_SEEDS sets the number of seeds for each scenario.
-TEST(Difference, a_broker_without_a_bug_takes_no_wrong_decision) {
+TEST_P(ABrokerWithoutABug, takes_no_wrong_decision) {
   const char* const wanted = std::getenv("CAMPAIGN_SEEDS");
   const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 2;
-  for (const char* file :
-       {"cluster-3.json", "group.json", "exactly-once.json", "zombies.json", "failover-storm.json",
-        "swarm-everything.json", "work-queue.json", "queue-storm.json", "vanishing-clients.json",
-        "unusual-settings.json", "idle-clients.json"}) {
-    const scenarios::Scenario scenario = scenario_in(file);
-    for (uint64_t seed = 1; seed <= seeds; ++seed) {
-      const sim::RunFile run = record_run(scenario, {.seed = seed});
-      const RunEvents events(run);
-      for (const Decision& decision : decisions_of(events, {}, events.size()))
-        EXPECT_FALSE(decision.is_wrong()) << file << " " << seed << ": " << decision.what;
-      const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}}};
-      Result<Traffic> traffic = traffic_of(run);
-      ASSERT_TRUE(traffic) << "a wiretap must not change the run";
-      ASSERT_GT(traffic->exchanges.size(), 100u);
-      const bool permits_unclean = scenarios::permits_unclean_elections(
-          scenarios::with_settings(scenario, scenarios::draw_settings(scenario, seed)));
-      const auto culprit = find_culprit(
-          events, {made_up, {made_up}, events.size() - 1, std::move(*traffic), permits_unclean});
-      EXPECT_FALSE(culprit) << file << " " << seed << ": " << culprit->what;
-    }
+  const scenarios::Scenario scenario = scenario_in(GetParam() + ".json");
+  for (uint64_t seed = 1; seed <= seeds; ++seed) {
+    const sim::RunFile run = record_run(scenario, {.seed = seed});
+    const RunEvents events(run);
+    for (const Decision& decision : decisions_of(events, {}, events.size()))
+      EXPECT_FALSE(decision.is_wrong()) << "seed " << seed << ": " << decision.what;
+    const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}}};
+    Result<Traffic> traffic = traffic_of(run);
+    ASSERT_TRUE(traffic) << "a wiretap must not change the run";
+    ASSERT_GT(traffic->exchanges.size(), 100u);
+    const bool permits_unclean = scenarios::permits_unclean_elections(
+        scenarios::with_settings(scenario, scenarios::draw_settings(scenario, seed)));
+    const auto culprit = find_culprit(
+        events, {made_up, {made_up}, events.size() - 1, std::move(*traffic), permits_unclean});
+    EXPECT_FALSE(culprit) << "seed " << seed << " at " << culprit->time_ns / 1'000'000
+                          << " ms: " << culprit->who << " " << culprit->what;
   }
 }
+
+INSTANTIATE_TEST_SUITE_P(
+    Difference, ABrokerWithoutABug,
+    testing::Values("busy-administrator", "cluster-3", "cluster-changes", "cluster-swarm",
+                    "compaction-under-fire", "controller-storm", "controllers-apart", "dead-disk",
+                    "disk-storm", "exactly-once", "failover-storm", "gray-network", "group",
+                    "groups-rolling", "housekeeping", "idle-clients", "long-outage",
+                    "one-stays-down", "poison-records", "queue-storm", "restless-groups",
+                    "rolling-restart", "swarm", "swarm-everything", "unusual-settings",
+                    "vanishing-clients", "work-queue", "zombies"),
+    [](const testing::TestParamInfo<std::string>& each) {
+      std::string name = each.param;
+      std::ranges::replace(name, '-', '_');
+      return name;
+    });
 
 }  // namespace
 }  // namespace faultline::why
