@@ -58,7 +58,15 @@ class WaitsDetective : public Detective {
   }
   void on(const LogAppended& event) { partitions_[id_of(event)].copies.insert(node()); }
   void on(const LogRecovered& event) { partitions_[id_of(event)].copies.insert(node()); }
-  void on(const LogDeleted& event) { partitions_[id_of(event)].copies.erase(node()); }
+  // A leader deletes its log only together with the topic.
+  void on(const LogDeleted& event) {
+    std::set<int32_t>& copies = partitions_[id_of(event)].copies;
+    copies.erase(node());
+    const PartitionDecided& decided = cluster_.decided(id_of(event));
+    if (decided.leader == node() &&
+        decided.epoch == cluster_.replica(node(), id_of(event)).led_epoch)
+      copies.clear();
+  }
 
   // Prefers the partition of the finding. Others count only if no fault can explain their wait.
   std::optional<Decision> awaited() override {

@@ -18,10 +18,12 @@ class ConsumerGroupsDetective : public Detective {
   using Detective::Detective;
 
   void on(const history::GroupJoining& event) {
-    groups_[event.group].session_ns = sessions_ns_[event.member] = event.session_timeout_ms * 1'000'000;
+    groups_[event.group].session_ns = sessions_ns_[event.member] =
+        event.session_timeout_ms * 1'000'000;
   }
 
   void on(const history::GroupAssigned& event) {
+    ids_[{node(), events_.header(index_).entity}] = event.member;
     Partitions& read = read_[event.member] = {};
     for (const history::GroupPartition& each : event.partitions) read.insert(id_of(each));
     const auto told = told_.find(event.member);
@@ -32,8 +34,9 @@ class ConsumerGroupsDetective : public Detective {
                         each.to_string(), event.group));
   }
   void on(const history::GroupRevoked& event) {
-    for (const history::GroupPartition& each : event.partitions)
-      read_[event.member].erase(id_of(each));
+    // A member that was removed may have forgotten its id already.
+    Partitions& read = read_[ids_[{node(), events_.header(index_).entity}]];
+    for (const history::GroupPartition& each : event.partitions) read.erase(id_of(each));
   }
 
   void on_sent(const Heartbeat& request) {
@@ -57,6 +60,8 @@ class ConsumerGroupsDetective : public Detective {
     Member& member = group.members[request.member_id];
     member.node = exchange().client;
     member.received_ns = now_ns();
+    // A heartbeat whose connection has broken may still raise the epoch.
+    member.has_overlap = std::exchange(member.open, &exchange()) != nullptr;
     if (request.member_epoch == 0) change(group, member.given, {});
     if (request.member_epoch < 0) member.coordinator = -1;
     if (request.member_epoch <= 0 || request.topic_partitions)
@@ -67,7 +72,10 @@ class ConsumerGroupsDetective : public Detective {
   void on_answered(const Heartbeat& request, const Heartbeat::Response& response) {
     Group& group = groups_[request.group_id];
     Member& member = group.members[request.member_id];
-    const bool was_current = is_recent(member) && member.epoch == request.member_epoch &&
+    const bool is_alone = member.open == &exchange() && !member.has_overlap;
+    if (member.open == &exchange()) member.open = nullptr;
+    const bool was_current = is_alone && is_recent(member) &&
+                             member.epoch == request.member_epoch &&
                              !cluster_.has_lost(kOffsetsTopic);
     if (response.error_code == Error::kFencedMemberEpoch && was_current)
       suspect(fmt::format("fences {} in group {}, although {} is the epoch that it was given last",
@@ -135,8 +143,10 @@ class ConsumerGroupsDetective : public Detective {
     int32_t node = -1;
     int32_t coordinator = -1;  // that accepted its last heartbeat, if one did
     Decision answered;
-    int64_t received_ns = 0;    // its last heartbeat
-    int64_t safe_until_ns = 0;  // the earliest end of its session
+    int64_t received_ns = 0;         // its last heartbeat
+    int64_t safe_until_ns = 0;       // the earliest end of its session
+    const Exchange* open = nullptr;  // its last heartbeat, until that is answered
+    bool has_overlap = false;        // with the heartbeat before it
     int32_t epoch = 0;
     Partitions given;
     Partitions reported;
@@ -158,8 +168,7 @@ class ConsumerGroupsDetective : public Detective {
   // Returns whether the session of the member cannot have expired. It begins with the request, and
   // the response may wait for the log.
   bool is_recent(const Member& member) const {
-    return !member.is_classic && member.coordinator == node() &&
-           now_ns() < member.safe_until_ns;
+    return !member.is_classic && member.coordinator == node() && now_ns() < member.safe_until_ns;
   }
   void change(Group& group, Partitions& partitions, Partitions to) const {
     for (const Partitions* side : {&partitions, &to})
@@ -206,10 +215,11 @@ class ConsumerGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
-  std::map<std::string, int64_t> sessions_ns_;  // by member
-  std::map<std::string, Partitions> told_;  // ever, by member
-  std::map<std::string, Partitions> read_;  // by member
-  std::map<std::string, bool> unanswered_;  // the last heartbeat of each member
+  std::map<std::pair<int32_t, uint64_t>, std::string> ids_;  // the last, by node and entity
+  std::map<std::string, int64_t> sessions_ns_;               // by member
+  std::map<std::string, Partitions> told_;                   // ever, by member
+  std::map<std::string, Partitions> read_;                   // by member
+  std::map<std::string, bool> unanswered_;                   // the last heartbeat of each member
 };
 
 }  // namespace

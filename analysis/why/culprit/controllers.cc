@@ -245,7 +245,7 @@ class ControllersDetective : public Detective {
     if (!is_short || after.is_unclean || has_failed_disks_ || reassigned_.contains(id_of(after)))
       return {};
     std::vector<int32_t> complete = before.eligible;
-    if (after.in_sync.empty() || !after.eligible.empty())
+    if (after.in_sync.empty() || !after.eligible.empty() || !before.eligible.empty())
       complete.insert(complete.end(), before.in_sync.begin(), before.in_sync.end());
     for (const int32_t member : complete) {
       const Broker& broker = brokers_[member];

@@ -30,10 +30,10 @@ class FetchesDetective : public Detective {
         says_nothing &= answer.error_code == Error::kNone && batches_in(answer.records).empty() &&
                         answer.diverging_epoch.end_offset < 0 && answer.preferred_read_replica < 0;
         const Replica* const log = steady_replica(id);
-        watermarks_[{exchange().connection, id}] =
+        told_[{exchange().connection, id}] =
             answer.error_code == Error::kNone && answer.diverging_epoch.end_offset < 0
-                ? answer.high_watermark
-                : INT64_MAX;
+                ? Bounds{answer.log_start_offset, answer.high_watermark}
+                : Bounds();
         if (log != nullptr && session.contains(id))
           suspect(wrong_with({request, id, *log, session.at(id), answer}));
         if (log != nullptr && log->is_compacted && request.isolation_level == 1)
@@ -48,6 +48,11 @@ class FetchesDetective : public Detective {
   }
 
   void on(const history::LogCompacted& event) { compacted_at_[{node(), id_of(event)}] = index_; }
+
+  void on(const history::LogStartMoved& event) {
+    if (event.reason == "DeleteRecords")
+      deleted_before_[{node(), id_of(event)}] = event.start_offset;
+  }
 
   // If such lists have been right so far, a transaction from before a recovery was lost in it.
   void on(const history::AbortedListed& event) {
@@ -73,6 +78,10 @@ class FetchesDetective : public Detective {
  private:
   using Asked = wire::FetchRequest::Topic::Partition;
   using Answer = wire::FetchResponse::Topic::Partition;
+  struct Bounds {
+    Offset start = INT64_MAX;
+    Offset watermark = INT64_MAX;
+  };
   // The part of a fetch that concerns one partition.
   struct Fetch {
     const wire::FetchRequest& request;
@@ -89,6 +98,8 @@ class FetchesDetective : public Detective {
     if (answer.error_code == Error::kOffsetOutOfRange && is_in_log && log.leads)
       return fmt::format("tells {} that offset {} of {} is out of range, although its log has it",
                          client(), asked.fetch_offset, id.to_string());
+    if (answer.error_code == Error::kOffsetOutOfRange && log.leads)
+      if (std::string what = wrong_divergence(fetch); !what.empty()) return what;
     if (answer.log_start_offset > log.start && log.leads && id.topic != kMetadataTopic)
       return fmt::format("tells {} that the log start offset of {} is {}, although it is {}",
                          client(), id.to_string(), answer.log_start_offset, log.start);
@@ -136,9 +147,11 @@ class FetchesDetective : public Detective {
     if (answer.log_start_offset >= 0 && answer.log_start_offset < log.start)
       return tells("log start offset", answer.log_start_offset, log.start);
     const Offset stable = cluster_.stable_offset(node(), id, answer.high_watermark);
-    // Compaction may have removed all records of a transaction whose marker was lost later.
-    const bool may_lack =
-        log.is_compacted && log.rebuilt_at > 0 && answer.last_stable_offset > stable;
+    // A rebuilt log does not wait for the commit of markers that it has. Compaction may have
+    // removed all records of a transaction whose marker was lost later.
+    const StoredBatch* const next = log.batch_at(answer.high_watermark);
+    const bool may_lack = log.rebuilt_at > 0 && answer.last_stable_offset > stable &&
+                          (log.is_compacted || (next != nullptr && next->index < log.rebuilt_at));
     if (request.isolation_level == 1 && answer.last_stable_offset != stable && !may_lack)
       return tells("last stable offset", answer.last_stable_offset, stable);
     return {};
@@ -235,18 +248,27 @@ class FetchesDetective : public Detective {
 
   std::string untold(const TopicPartition& id) const {
     const Replica* const log = steady_replica(id);
-    const auto told = watermarks_.find({exchange().connection, id});
-    if (log == nullptr || !log->leads || told == watermarks_.end() ||
-        told->second >= watermark_at_first(*log))
-      return {};
-    return fmt::format(
-        "leaves {} out of its response to the fetch session of {}, although the high watermark has "
-        "moved from {} to {}",
-        id.to_string(), client(), told->second, log->watermark());
+    const auto told = told_.find({exchange().connection, id});
+    if (log == nullptr || !log->leads || told == told_.end()) return {};
+    const auto leaves_out = [&](std::string_view what, Offset from, Offset to) {
+      return fmt::format(
+          "leaves {} out of its response to the fetch session of {}, although the {} has moved "
+          "from {} to {}",
+          id.to_string(), client(), what, from, to);
+    };
+    const auto [start, watermark] = told->second;
+    if (watermark < watermark_at_first(*log))
+      return leaves_out("high watermark", watermark, log->watermark());
+    const auto deleted = deleted_before_.find({node(), id});
+    if (deleted != deleted_before_.end() && start >= 0 && start < deleted->second &&
+        deleted->second == log->start)
+      return leaves_out("log start offset", start, log->start);
+    return {};
   }
 
   std::map<uint64_t, std::map<TopicPartition, Asked>> sessions_;         // by connection
-  std::map<std::pair<uint64_t, TopicPartition>, Offset> watermarks_;     // as told on a connection
+  std::map<std::pair<uint64_t, TopicPartition>, Bounds> told_;           // by connection
+  std::map<std::pair<int32_t, TopicPartition>, Offset> deleted_before_;  // by DeleteRecords
   std::map<std::pair<int32_t, TopicPartition>, uint64_t> compacted_at_;  // last, by node
   int lists_ = 0;  // of aborted transactions that were not empty
 };

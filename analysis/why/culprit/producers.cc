@@ -33,8 +33,8 @@ class ProducersDetective : public Detective {
     if (!is_new) wanted->second.topic.clear();
   }
   void on(const history::SendAcked& event) {
-    const history::SendInvoked& send =
-        sends_[{node(), events_.header(index_).entity, event.send_id}];
+    const history::SendInvoked& send = send_of(event);
+    finished_.insert(send.digest);
     const auto told = offsets_.find(send.digest);
     if (send.acks == 0 || told == offsets_.end() || told->second.contains(event.offset)) return;
     suspect(fmt::format("reports record {} as written at offset {} of {}, although {}",
@@ -43,7 +43,10 @@ class ProducersDetective : public Detective {
                             ? "no broker has acked it"
                             : fmt::format("it was acked at offset {}", *told->second.begin())));
   }
+  void on(const history::SendUnknown& event) { finished_.insert(send_of(event).digest); }
+
   void on(const history::SendFailed& event) {
+    finished_.insert(send_of(event).digest);
     const check::Finding& finding = failure_.finding;
     if (finding.rule != "failed-send-absent" || finding.events.empty()) return;
     if (events_.header(index_).id == finding.events.front())
@@ -127,6 +130,10 @@ class ProducersDetective : public Detective {
     uint64_t first = 0;  // digest
   };
 
+  const history::SendInvoked& send_of(const auto& event) {
+    return sends_[{node(), events_.header(index_).entity, event.send_id}];
+  }
+
   std::string wrong_request(const TopicPartition& id, int16_t acks, uint64_t digest) const {
     const auto wanted = wanted_.find({node(), digest});
     if (wanted == wanted_.end() || wanted->second.topic.empty() || id.topic.empty() ||
@@ -154,6 +161,10 @@ class ProducersDetective : public Detective {
           return fmt::format(
               "{} with other records than those at offset {}, which have that sequence", sends,
               each.base_offset);
+    if (before.records > 0 && before.first != first && wanted_.contains({node(), before.first}) &&
+        !finished_.contains(before.first))
+      return fmt::format("{} again without record {}, which had that sequence and is not finished",
+                         sends, wanted_[{node(), before.first}].send_id);
     const auto own = sent.find(sequence);
     if (own == sent.begin() || before.records > 0) return {};
     const Sent& of_previous = std::prev(own)->second;
@@ -172,7 +183,8 @@ class ProducersDetective : public Detective {
   std::map<std::pair<int32_t, uint64_t>, history::SendInvoked> wanted_;  // by node and digest
   std::map<uint64_t, std::set<Offset>> offsets_;  // at which sent records were acked, by digest
   std::map<std::tuple<TopicPartition, ProducerId, int32_t>, std::map<int32_t, Sent>>
-      sequences_;  // by epoch
+      sequences_;                // by epoch
+  std::set<uint64_t> finished_;  // digests of records whose outcome has been reported
   std::vector<std::pair<ProducerId, ProducerId>> blocks_;
   std::map<std::pair<ProducerId, int32_t>, int32_t> holders_;  // nodes, by epoch
   std::map<ProducerId, std::string> owners_;  // transactional.id; empty if there is none

@@ -105,7 +105,9 @@ class VotesDetective : public Detective {
       if (std::optional<Decision> step = uncommitted(voter)) return step;
     if (std::optional<Decision> step = repeated_resignation()) return step;
     for (const int32_t voter : voters_)
-      if (log_of(voter).leads) return is_calm() ? uncopied(voter) : std::nullopt;
+      if (log_of(voter).leads)
+        return is_calm() ? uncopied(voter).or_else([&] { return left_behind(voter); })
+                         : std::nullopt;
     if (majority_ && is_calm()) return owed(*majority_, majority_->who, majority_->what);
     for (const auto& [id, controller] : controllers_) {
       const std::optional<uint64_t> started = cluster_.up_since(id);
@@ -218,6 +220,31 @@ class VotesDetective : public Detective {
                   fmt::format("does not {} offset {} of the metadata log from {}",
                               end > next->last_offset ? "fetch on after" : "copy",
                               std::min(end, next->last_offset), name(leader)));
+    }
+    return std::nullopt;
+  }
+
+  // A majority commits without a node that has stopped following it, be it a voter or a broker.
+  std::optional<Decision> left_behind(int32_t leader) {
+    const Replica& log = log_of(leader);
+    for (const auto& [key, copy] : cluster_.replicas()) {
+      const auto& [id, partition] = key;
+      const std::optional<uint64_t> started = cluster_.up_since(id);
+      if (partition.topic != kMetadataTopic || id == leader || !started) continue;
+      const StoredBatch* const next = log.batch_at(copy.end);
+      if (next == nullptr) continue;
+      const uint64_t since = std::max({next->index, *started, log.settled_at, last_healed()});
+      const Decision& heard = controllers_[leader].heard[id].second;
+      const bool is_fetching = now_ns() - heard.time_ns < kPatienceNs;
+      if (auto step =
+              owed(since, name(id),
+                   is_fetching ? fmt::format("fetches the metadata log from {}, but does not get "
+                                             "beyond offset {}",
+                                             name(leader), copy.end)
+                               : fmt::format("does not fetch the metadata log from {}, although it "
+                                             "lacks offset {}",
+                                             name(leader), copy.end)))
+        return step;
     }
     return std::nullopt;
   }
