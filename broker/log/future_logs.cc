@@ -18,9 +18,7 @@ constexpr size_t kBytesAtOnce = 256 << 10;
 }  // namespace
 
 FutureLogs::FutureLogs(StorageEnv env, LogRules rules, std::string directory)
-    : env_{env.executor, env.clock, env.timers, env.disk, env.random, env.cpu, silence_},
-      rules_(rules),
-      directory_(std::move(directory)) {}
+    : env_(env.with(silence_)), rules_(rules), directory_(std::move(directory)) {}
 
 Task<Result<std::set<TopicPartition>>> FutureLogs::remove_unfinished() {
   std::set<TopicPartition> partitions;

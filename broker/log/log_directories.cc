@@ -103,9 +103,23 @@ Task<Result<void>> LogDirectories::load(TopicConfigs configs) {
     TopicConfigs copy = configs;
     return logs.load(std::move(copy));
   };
+  if (has_several()) hold_events_of_duplicates();
   CO_TRY(co_await each(work));
   if (has_several()) CO_TRY(co_await resolve_duplicates());
   co_return Result<void>{};
+}
+
+void LogDirectories::hold_events_of_duplicates() {
+  std::map<TopicPartition, LogManager*> first_seen;
+  for (LogDirectory& directory : directories_) {
+    if (!directory.is_online()) continue;
+    for (const TopicPartition& id : directory.logs->unloaded()) {
+      const auto [other, is_new] = first_seen.try_emplace(id, directory.logs.get());
+      if (is_new) continue;
+      other->second->hold_events(id);
+      directory.logs->hold_events(id);
+    }
+  }
 }
 
 // A crash at the end of a move between directories leaves two complete copies, of which one may
@@ -123,11 +137,11 @@ Task<Result<void>> LogDirectories::resolve_duplicates() {
       if (is_new) continue;
       std::pair<LogDirectory*, Log*> older(&directory, log);
       if (end_of_copy(*log) > end_of_copy(*place->second.second)) std::swap(older, place->second);
-      const Result<bool> is_set_aside =
-          co_await older.first->logs->set_aside(id, /*has_moved=*/true);
+      const Result<bool> is_set_aside = co_await older.first->logs->set_aside(id);
       if (!is_set_aside) CO_TRY(settle(*older.first, std::unexpected(is_set_aside.error())));
     }
   }
+  for (const auto& [key, kept] : latest) kept.first->logs->release_events(key.first);
   co_return Result<void>{};
 }
 

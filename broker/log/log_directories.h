@@ -50,8 +50,8 @@ class LogDirectories final : public LogCuts {
   // LogManager::open() for each directory. Fails if the first one fails, or if another one has no
   // broker's data, or that of another broker.
   Task<Result<void>> open();
-  // LogManager::load() for each directory. If two contain the same partition, the shorter log is
-  // set aside.
+  // LogManager::load() for each directory. If two contain the same partition, the older log is
+  // set aside, and emits no events.
   Task<Result<void>> load(TopicConfigs configs);
 
   const std::vector<LogDirectory>& all() const { return directories_; }
@@ -108,6 +108,7 @@ class LogDirectories final : public LogCuts {
   // Returns `done` unless it is a disk error of another directory than the first.
   Result<void> settle(LogDirectory& directory, Result<void> done);
   Task<Result<void>> open_one(LogDirectory* directory, std::string cluster_id);
+  void hold_events_of_duplicates();
   Task<Result<void>> resolve_duplicates();
   Task<Result<void>> replace(const Log* source, LogManager* to);
 

@@ -216,7 +216,9 @@ Task<Result<Log*>> LogManager::load_partition(TopicPartition partition, LogConfi
   log_options.recovery_point = offset_in(recovery_points_, partition);
   log_options.log_start_offset = offset_in(log_starts_, partition);
   log_options.high_watermark = offset_in(high_watermarks_, partition);
-  CO_TRY_ASSIGN(std::unique_ptr<Log> log, co_await Log::open(env_, rules_, std::move(log_options)));
+  const auto held = unloaded_.contains(partition) ? held_.find(partition) : held_.end();
+  const StorageEnv env = held == held_.end() ? env_ : env_.with(held->second);
+  CO_TRY_ASSIGN(std::unique_ptr<Log> log, co_await Log::open(env, rules_, std::move(log_options)));
   unloaded_.erase(partition);
   Log* const loaded = log.get();
   if (loaded->missing_records() > 0) missing_[partition] = loaded->missing_records();
@@ -242,6 +244,10 @@ Task<Result<void>> LogManager::load(TopicConfigs configs) {
   std::string id = env_.disk.cache_id();
   if (!id.empty()) CO_TRY(co_await write_file(std::string(kCacheIdFile), std::move(id)));
   co_return Result<void>{};
+}
+
+void LogManager::release_events(const TopicPartition& partition) {
+  if (const auto held = held_.find(partition); held != held_.end()) held->second.release();
 }
 
 Log* LogManager::find(const TopicPartition& partition) {
@@ -364,7 +370,7 @@ Task<Result<void>> LogManager::remove(TopicPartition partition, bool has_moved) 
   co_return Result<void>{};
 }
 
-Task<Result<bool>> LogManager::set_aside(TopicPartition partition, bool has_moved) {
+Task<Result<bool>> LogManager::set_aside(TopicPartition partition) {
   CO_TRY_ASSIGN(const Mutex::Guard turn, co_await changing_.lock());
   const std::string name = partition.to_string();
   const std::string path = join_path(options_.directory, name);
@@ -376,7 +382,7 @@ Task<Result<bool>> LogManager::set_aside(TopicPartition partition, bool has_move
     co_return false;
   }
   std::string suffix(kStraySuffix);
-  CO_TRY(co_await take_out(std::move(partition), std::move(suffix), has_moved));
+  CO_TRY(co_await take_out(std::move(partition), std::move(suffix)));
   co_return true;
 }
 

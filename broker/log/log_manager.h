@@ -14,6 +14,7 @@
 #include "broker/base/in_order.h"
 #include "broker/log/directory_files.h"
 #include "broker/log/future_logs.h"
+#include "broker/log/held_events.h"
 #include "broker/log/log.h"
 #include "broker/log/log_cuts.h"
 #include "broker/log/retired_files.h"
@@ -47,6 +48,11 @@ class LogManager final : public LogCuts {
   // Loads all other partitions, and recovers them after an unclean stop. Topics that are missing
   // from `configs` are unknown to the cluster; they are loaded with the default config.
   Task<Result<void>> load(TopicConfigs configs);
+  // The partitions that load() will load.
+  const std::set<TopicPartition>& unloaded() const { return unloaded_; }
+  // The log of an unloaded partition emits no events until release_events() is called for it.
+  void hold_events(const TopicPartition& partition) { held_.try_emplace(partition, env_.probe); }
+  void release_events(const TopicPartition& partition);
 
   Log* find(const TopicPartition& partition);
   size_t size() const { return logs_.size(); }
@@ -75,8 +81,7 @@ class LogManager final : public LogCuts {
   Task<Result<void>> remove(TopicPartition partition, bool has_moved = false);
   // Removes a partition that belongs to no known topic, but keeps its data in a directory named
   // "...-stray", which is never loaded again. Returns false if the directory is left alone.
-  // `has_moved`: as for remove().
-  Task<Result<bool>> set_aside(TopicPartition partition, bool has_moved = false);
+  Task<Result<bool>> set_aside(TopicPartition partition);
   // The folders whose names look like those of a broker, but which contain something else.
   const std::set<std::string>& left_alone() const { return left_alone_; }
   Task<Result<void>> truncate(TopicPartition partition, Offset offset) override;
@@ -156,6 +161,7 @@ class LogManager final : public LogCuts {
   std::set<TopicPartition> gone_;  // deleted partitions that the checkpoint files may still mention
   Mutex checkpointing_;            // held while checkpoint files are written
   Mutex changing_;                 // held while partitions are created or removed
+  std::map<TopicPartition, HeldEvents> held_;  // outlives the logs
   InOrder<std::map<TopicPartition, std::unique_ptr<Log>>> logs_;
   std::map<TopicPartition, Error> refused_;
   std::set<std::string> left_alone_;

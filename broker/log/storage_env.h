@@ -19,6 +19,10 @@ struct StorageEnv {
   // As Env::let_others_run().
   SleepUntil let_others_run() { return timers.sleep_until(clock.now()); }
 
+  StorageEnv with(Probe& other) const {
+    return {executor, clock, timers, disk, random, cpu, other};
+  }
+
   static StorageEnv of(Env& env) {
     return {env.executor, env.clock, env.timers, env.disk, env.random, env.cpu, env.probe};
   }

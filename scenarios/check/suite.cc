@@ -52,7 +52,6 @@ void CheckSuite::on_event(const sim::EventView& event) {
   const Moment moment{event.header, ++place_};
   now_ns_ = event.header.time_ns;
   bus_.publish(moment, TimePassed{});
-  if (options_.scope == Scope::kCluster && stale_copies_.is_of_stale_copy(event)) return;
   if (!bus_.publish(moment, event)) ++counts_.malformed_events;
 }
 

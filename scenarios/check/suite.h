@@ -20,7 +20,6 @@
 #include "scenarios/check/partition_events.h"
 #include "scenarios/check/partition_histories.h"
 #include "scenarios/check/reachability.h"
-#include "scenarios/check/stale_copies.h"
 #include "sim/trace/recorder.h"
 
 namespace faultline::check {
@@ -109,7 +108,6 @@ class CheckSuite final : public sim::EventObserver {
   void name_nodes(std::string& text) const;
 
   const Options options_;
-  StaleCopies stale_copies_;
   EventBus bus_;
   PartitionHistories partitions_;  // as clients see them
   // Subscribed before the histories, so that checkers see them without the current event.

@@ -38,6 +38,13 @@ class LogsDetective : public Detective {
                           name_of(event), offset));
   }
 
+  void on(const history::LogStartMoved& event) {
+    const Offset start = cluster_.replica(node(), id_of(event)).start;
+    if (event.start_offset < start && event.reason != "started anew")
+      suspect(fmt::format("moves the log start offset of {} back from {} to {}: {}", name_of(event),
+                          start, event.start_offset, event.reason));
+  }
+
   void on(const history::NodeCrashed& event) {
     if (event.how != "kill") unplugged_.insert(node());
   }

@@ -100,7 +100,7 @@ TEST(ShippedSeeds, that_once_failed_end_as_expected) {
       {"unusual-settings", {14100337, 14400174, 14500472}},
       {"busy-administrator",
        {29, 39, 44, 106, 154, 613, 625, 711, 752, 823, 930, 940, 1358, 1444, 1676, 3291, 5193,
-        14500622}},
+        14500622, 14600608}},
       {"controller-storm", {59}},
       {"restless-groups", {310, 429}},
       {"disk-storm", {1, 2, 5, 52, 208}},

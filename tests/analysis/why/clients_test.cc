@@ -34,6 +34,27 @@ TEST(CulpritInClients, is_a_producer_that_does_not_start_an_epoch_with_sequence_
       "shop sends sequence 4 of producer 9 for orders-0 as the first of epoch 1");
 }
 
+TEST(CulpritInClients, is_a_producer_that_gives_a_sequence_to_another_record) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const Slice values[] = {Slice::copy_of("first"), Slice::copy_of("second")};
+        for (const int64_t id : {0, 1})
+          run.add(kClient, SendInvoked{.send_id = id,
+                                       .topic = "orders",
+                                       .digest = record_digest(values[id].view())});
+        for (const Slice& value : {values[0], values[is_wrong ? 1 : 0]}) {
+          const Slice batch =
+              batch_of({value}, {.producer_id = 9, .producer_epoch = 0, .base_sequence = 0});
+          run.ask(kClient, 1,
+                  wire::ProduceRequest{
+                      .acks = SendInvoked().acks,
+                      .topic_data = {{.topic_id = kOrders, .partition_data = {{0, batch}}}}},
+                  {});
+        }
+      },
+      "shop sends sequence 0 of producer 9 for orders-0 again without record 0");
+}
+
 TEST(CulpritInClients, is_a_producer_that_commits_instead_of_aborting) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {

@@ -94,7 +94,9 @@ TEST_P(ABrokerWithoutABug, takes_no_wrong_decision) {
     const RunEvents events(run);
     for (const Decision& decision : decisions_of(events, {}, events.size()))
       EXPECT_FALSE(decision.is_wrong()) << "seed " << seed << ": " << decision.what;
-    const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}}};
+    // For a wait, steps that are overdue count, too.
+    const check::Finding made_up{.subject = {.partition = {scenario.topics.front().name, 0}},
+                                 .rule = "works-after-faults"};
     Result<Traffic> traffic = traffic_of(run);
     ASSERT_TRUE(traffic) << "a wiretap must not change the run";
     ASSERT_GT(traffic->exchanges.size(), 100u);

@@ -88,6 +88,52 @@ TEST(CulpritInReplicas, is_a_log_that_compacts_the_newest_record_away) {
       {.subject = {.from = 0}, .rule = "newest-record-kept"});
 }
 
+TEST(CulpritInReplicas, is_a_log_whose_start_moves_back) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, LogStartMoved{"orders", 0, 1, "DeleteRecords"});
+        run.add(2, LogStartMoved{"orders", 0, is_wrong ? 0 : 1, "retention.ms"});
+      },
+      "b2 moves the log start offset of orders-0 back from 1 to 0");
+}
+
+TEST(CulpritInReplicas, is_a_leader_that_rejects_a_follower_instead_of_truncating_it) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        using Answer = wire::FetchResponse::Topic::Partition;
+        run.add(1, LeaderBegan{"orders", 0, 1, 1});
+        run.append(2, 1, 1);
+        fetch(run, 2, {.current_leader_epoch = 1, .fetch_offset = 2, .last_fetched_epoch = 0},
+              is_wrong ? Answer{.error_code = wire::KafkaError::kOffsetOutOfRange}
+                       : Answer{.diverging_epoch = {0, 1}});
+      },
+      "b1 does not report to b2 that their logs of orders-0 diverge");
+}
+
+TEST(CulpritInReplicas, is_a_fetch_session_that_leaves_out_a_new_log_start) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        fetch(run, 2, {.current_leader_epoch = 0, .fetch_offset = 1},
+              {.high_watermark = 1, .log_start_offset = 0});
+        if (is_wrong) run.add(1, LogStartMoved{"orders", 0, 1, "DeleteRecords"});
+        run.ask(2, 1, wire::FetchRequest{.replica_state = {2, 10}, .session_epoch = 1}, {});
+      },
+      "b1 leaves orders-0 out of its response to the fetch session of b2, although the log start");
+}
+
+TEST(CulpritInReplicas, are_controllers_that_forget_the_last_leader_in_an_election) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        commit_first(run);
+        run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1}, {2, 3}, false});
+        run.wait(1);
+        const std::vector<int32_t> eligible = is_wrong ? std::vector<int32_t>() : std::vector{1, 2};
+        run.add(1, PartitionDecided{"orders", 0, 3, 1, 2, {3}, eligible, false});
+      },
+      "controllers remove b2 from the eligible leaders of orders-0");
+}
+
 TEST(CulpritInReplicas, is_a_broker_that_gives_up_a_sound_disk) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {

@@ -400,6 +400,7 @@ void beat(MadeUpRun& run, int32_t client, std::vector<int32_t> reported,
 TEST(CulpritInRequests, is_a_coordinator_that_gives_away_what_a_member_still_has) {
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
+        run.add(kClient, GroupJoining{"vans", std::to_string(kClient), 3'000});
         beat(run, kClient, {0}, {});
         if (!is_wrong) beat(run, kClient, {}, {});
         beat(run, kOtherClient, {}, {0});
@@ -455,6 +456,7 @@ TEST(CulpritInRequests, is_a_coordinator_that_removes_a_member_which_it_has_just
   expect_culprit(
       [](MadeUpRun& run, bool is_wrong) {
         wire::ConsumerGroupHeartbeatRequest request{.group_id = "vans", .member_id = "m"};
+        run.add(kClient, GroupJoining{"vans", "m", 3'000});
         run.ask(kClient, 1, request, {.member_epoch = 1});
         run.wait(is_wrong ? 1 : 10);
         request.member_epoch = 1;

@@ -214,6 +214,25 @@ TEST_F(LogDirectoriesTest, after_a_crash_the_longer_of_two_logs_is_kept) {
   EXPECT_EQ(directories->find({"t", 0})->log_end_offset(), 6);
 }
 
+TEST_F(LogDirectoriesTest, only_the_copy_that_is_kept_emits_events) {
+  for (const bool is_first_longer : {false, true}) {
+    const std::string topic = is_first_longer ? "a" : "b";
+    Log& first = create(topic, id(2));
+    LogManager& third = *directories->all()[2].logs;
+    Log& second = **storage.run(third.create({topic, 0}, kTopic, LogConfig()));
+    ASSERT_TRUE(append(first) && append(second) && append(is_first_longer ? first : second));
+    storage.probe.events.clear();
+    start();
+    ASSERT_TRUE(append(*directories->find({topic, 0})));
+    std::vector<Offset> ends;
+    for (const auto& each : storage.probe.all<history::LogRecovered>())
+      if (each.topic == topic) ends.push_back(each.end_offset);
+    EXPECT_EQ(ends, std::vector<Offset>{6});
+    EXPECT_EQ(storage.probe.all<history::LogAppended>().size(), 1u);
+    EXPECT_TRUE(storage.probe.all<history::LogDeleted>().empty());
+  }
+}
+
 TEST_F(LogDirectoriesTest, a_disk_that_returns_with_an_old_copy_does_not_replace_the_present_one) {
   for (int i = 0; i < 3; ++i) ASSERT_TRUE(append(create("t", id(2)), 1));
   LogManager& third = *directories->all()[2].logs;
