@@ -79,6 +79,11 @@ constexpr std::array kTable = {
         kDiskDeath, "disk_death", kDisk, kUntilStart, Harm::kAny, kTakesRestartAfter | kTakesDisk,
         "One disk of a broker fails for good; later it is replaced by an empty one, and the "
         "broker restarts."},
+    FaultTraits{
+        kConnectionStall, "connection_stall", kNetwork, kForTime, Harm::kNone,
+        kTakesPeer | kTakesDirection | kTakesFor,
+        "Bytes of open connections are held back (of a third of them, or of all to `peer`), "
+        "but new connections work. So a request may arrive after its retry."},
 };
 
 constexpr bool is_in_order() {

@@ -37,6 +37,7 @@ enum class FaultKind : uint8_t {
   kDiskSlow,
   kLostWrite,
   kDiskDeath,
+  kConnectionStall,
 };
 
 enum class FaultTarget : uint8_t { kProcess, kMachine, kDisk, kClock, kNetwork };

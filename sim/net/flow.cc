@@ -17,6 +17,7 @@ Flow::Flow(Medium& medium, FlowOwner& owner, Link& link, Link& back, uint64_t en
       back_(back),
       entity_(entity),
       mixed_entity_(mix64(entity)),
+      opened_(medium.kernel.now()),
       credit_(medium.options.receive_buffer_bytes),
       arrival_(*this),
       window_update_(*this) {}
@@ -130,7 +131,7 @@ void Flow::transmit(Segment& segment, Instant time) {
   const uint64_t number = segment.number << kAttemptBits | (segment.attempts & 0xff);
   ++segment.attempts;
   medium_.kernel.set_cause(segment.cause);
-  const Packet packet{link_.from, link_.to, false, entity_, number, time};
+  const Packet packet{link_.from, link_.to, false, entity_, number, time, false, opened_};
   const RuleVerdict verdict = medium_.rules.judge(medium_.kernel, packet);
   segment.cause = medium_.kernel.cause();
   const Duration latency = latency_of(mixed_entity_ ^ number, time) + verdict.delay;
@@ -301,7 +302,7 @@ void Flow::offer_window(Instant time) {
   const uint64_t number = ++window_updates_;
   const uint64_t entity = mix64(entity_ ^ stream_id("net.window"));
   const EventId cause = medium_.kernel.cause();
-  const Packet packet{back_.from, back_.to, false, entity, number, time};
+  const Packet packet{back_.from, back_.to, false, entity, number, time, false, opened_};
   const RuleVerdict verdict = medium_.rules.judge(medium_.kernel, packet);
   medium_.kernel.set_cause(cause);
   Draws draws(medium_.latencies, mix64(entity) ^ number);

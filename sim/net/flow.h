@@ -126,6 +126,7 @@ class Flow {
   Link& back_;  // carries the acknowledgements
   const uint64_t entity_;
   const uint64_t mixed_entity_;  // a hash of entity_, for draws
+  const Instant opened_;
 
   ByteQueue bytes_;  // readable_ bytes, then those of segments_, then unsent_
   size_t readable_ = 0;

@@ -71,10 +71,12 @@ RuleVerdict RuleSet::judge(Kernel& kernel, const Packet& packet) {
   RuleVerdict verdict;
   for (const Rule& rule : rules_) {
     if (!rule.matches(packet.from, packet.to, packet.is_connect, packet.time)) continue;
+    if (rule.scope == RuleScope::kOpenConnections && packet.opened >= rule.begin) continue;
     // A node that refuses connections may still open some, so their answers pass.
     if (packet.is_answer && rule.is_for_connects_only()) continue;
     const uint64_t stream = mix64(stream_id("net.rule") ^ mix64(rule.id));
-    Draws draws(kernel.seed(), stream, mix64(packet.entity) ^ packet.number);
+    const uint64_t number = rule.scope == RuleScope::kOpenConnections ? 0 : packet.number;
+    Draws draws(kernel.seed(), stream, mix64(packet.entity) ^ number);
     if (!draws.chance(rule.probability)) continue;
     if (rule.action == RuleAction::kPass) return verdict;
     count_effect(kernel, packet, rule);

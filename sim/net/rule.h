@@ -30,7 +30,12 @@ enum class RuleAction : uint8_t {
 
 std::string_view to_string(RuleAction action);  // e.g. "hold"
 
-enum class RuleScope : uint8_t { kAll, kConnects, kSegments };
+enum class RuleScope : uint8_t {
+  kAll,
+  kConnects,
+  kSegments,
+  kOpenConnections,  // the segments of those that were opened before the rule began
+};
 
 struct Rule {
   uint64_t id = 0;           // unique among all rules of a run; keys the rule's draws
@@ -63,6 +68,7 @@ struct Packet {
   uint64_t number = 0;  // within the flow; each attempt has its own number
   Instant time{};
   bool is_answer = false;  // answers a connection attempt
+  Instant opened{};        // its connection
 };
 
 struct RuleVerdict {

@@ -95,6 +95,7 @@ void World::begin(Active& active) {
     case FaultKind::kLostWrite: inject(machine, fault, DiskFaultKind::kLostWrite); break;
     case FaultKind::kDiskDeath: inject(machine, fault, DiskFaultKind::kDeath); break;
     case FaultKind::kLinkStall:
+    case FaultKind::kConnectionStall:
     case FaultKind::kLinkSlow:
     case FaultKind::kRefuseConnections:
     case FaultKind::kPartition: fabric_.add_rule(network_rule(fault, kernel_.now())); break;

@@ -27,6 +27,11 @@ Rule network_rule(const PlannedFault& fault, Instant begin) {
     rule.action = RuleAction::kDrop;
   } else if (fault.kind == FaultKind::kLinkStall) {
     rule.action = RuleAction::kHold;
+  } else if (fault.kind == FaultKind::kConnectionStall) {
+    // Routers choose one of several paths for each connection and direction.
+    if (there.empty()) rule.probability = {1, 3};
+    rule.scope = RuleScope::kOpenConnections;
+    rule.action = RuleAction::kHold;
   } else if (fault.kind == FaultKind::kLinkSlow) {
     rule.action = RuleAction::kDeliver;
     rule.delay = QuantileTable::latency(fault.latency_p50, fault.latency_p99);

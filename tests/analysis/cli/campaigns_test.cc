@@ -54,8 +54,8 @@ INSTANTIATE_TEST_SUITE_P(
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
                     "poison-records", "queue-storm", "vanishing-clients", "unusual-settings",
                     "idle-clients", "one-stays-down", "busy-administrator", "restless-groups",
-                    "disk-storm", "controller-storm", "streams/errors-from-logs", "streams/alerts",
-                    "streams/clicks-per-page", "streams/recommendations",
+                    "disk-storm", "controller-storm", "late-requests", "streams/errors-from-logs",
+                    "streams/alerts", "streams/clicks-per-page", "streams/recommendations",
                     "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
       std::string name = info.param;

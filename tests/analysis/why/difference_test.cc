@@ -114,10 +114,10 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values("busy-administrator", "cluster-3", "cluster-changes", "cluster-swarm",
                     "compaction-under-fire", "controller-storm", "controllers-apart", "dead-disk",
                     "disk-storm", "exactly-once", "failover-storm", "gray-network", "group",
-                    "groups-rolling", "housekeeping", "idle-clients", "long-outage",
-                    "one-stays-down", "poison-records", "queue-storm", "restless-groups",
-                    "rolling-restart", "swarm", "swarm-everything", "unusual-settings",
-                    "vanishing-clients", "work-queue", "zombies"),
+                    "groups-rolling", "housekeeping", "idle-clients", "late-requests",
+                    "long-outage", "one-stays-down", "poison-records", "queue-storm",
+                    "restless-groups", "rolling-restart", "swarm", "swarm-everything",
+                    "unusual-settings", "vanishing-clients", "work-queue", "zombies"),
     [](const testing::TestParamInfo<std::string>& each) {
       std::string name = each.param;
       std::ranges::replace(name, '-', '_');

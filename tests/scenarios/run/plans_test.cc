@@ -23,7 +23,8 @@ constexpr std::string_view kAllKinds = R"({
       "write_error": 1, "disk_full": { "count": 1, "after_bytes": 100 }, "disk_stall": 2,
       "clock_step": { "count": 2, "by": "-3s" }, "clock_drift": { "count": 1, "ppm": 90000 },
       "clock_freeze": 1, "connection_reset": { "count": 2, "peer": "p1" }, "link_stall": 1,
-      "link_slow": 2, "refuse_connections": { "count": 1, "hang": true }, "half_open": 1 } } },
+      "link_slow": 2, "refuse_connections": { "count": 1, "hang": true }, "half_open": 1,
+      "connection_stall": 1 } } },
   "until": { "time": "10s", "settle": "5s" } })";
 
 TEST(Plans, a_plan_that_is_printed_and_run_again_is_the_same_run) {

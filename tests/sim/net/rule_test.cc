@@ -70,6 +70,29 @@ TEST(RuleTest, delays_of_several_rules_add_up_and_keep_the_order) {
   EXPECT_EQ(pair.server.received, "first,second");
 }
 
+TEST(RuleTest, a_rule_for_open_connections_lets_a_new_one_overtake_them) {
+  Transcript server;
+  Transcript client;
+  Standing pair;
+  Rule hold = rule(RuleAction::kHold, RuleScope::kOpenConnections);
+  hold.begin = pair.cluster.kernel.now();
+  pair.fabric().add_rule(hold);
+  pair.write("request");
+  pair.cluster[1].scope->spawn(
+      serve_one(&pair.cluster.kernel, &pair.cluster[1], kPort + 1, &server));
+  pair.cluster[0].scope->spawn(connect_and_write(&pair.cluster.kernel, &pair.cluster[0],
+                                                 {"node-1", kPort + 1}, "retry", &client));
+  pair.cluster.run_for(seconds(1));
+  EXPECT_EQ(server.received, "retry");
+  EXPECT_EQ(pair.server.received, "");
+  pair.fabric().remove_rule(7);
+  pair.cluster.run_for(seconds(1));
+  EXPECT_EQ(pair.server.received, "request");
+  pair.cluster.end_processes();
+  server = {};
+  client = {};
+}
+
 TEST(RuleTest, pass_exempts_from_the_rules_after_it) {
   Standing pair;
   Rule pass = rule(RuleAction::kPass);
