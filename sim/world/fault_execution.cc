@@ -29,6 +29,14 @@ SimDisk& disk_of(Machine& machine, const PlannedFault& fault) {
   return has_choice ? machine.disk_number(fault.disk) : machine.disk;
 }
 
+// Returns nothing if no timer ends the fault.
+std::optional<Duration> length_of(const PlannedFault& fault) {
+  if (fault.kind == FaultKind::kReadOnly || fault.kind == FaultKind::kDiskDeath)
+    return fault.restart_after;
+  if (traits(fault.kind).course == FaultCourse::kForTime) return fault.duration;
+  return std::nullopt;
+}
+
 }  // namespace
 
 void World::schedule(const FaultPlan& plan, Instant begin) {
@@ -118,12 +126,8 @@ void World::begin(Active& active) {
       machine.node.freeze_clock();
       break;
   }
-  const FaultCourse course = traits(fault.kind).course;
-  if (course == FaultCourse::kMoment) return end(active);
-  std::optional<Duration> length;
-  if (course == FaultCourse::kForTime) length = fault.duration;
-  if (fault.kind == FaultKind::kReadOnly || fault.kind == FaultKind::kDiskDeath)
-    length = fault.restart_after;
+  if (traits(fault.kind).course == FaultCourse::kMoment) return end(active);
+  const std::optional<Duration> length = length_of(fault);
   if (!length) return;
   at(kernel_.now() + *length, [this, &active] {
     if (!active.has_ended) end(active);

@@ -180,14 +180,15 @@ TEST(Steps, an_eligible_replica_is_not_in_sync) {
   EXPECT_TRUE(is_election_wrong({"orders", 0, 2, 5, 10, {2}, {2}, false}, "eligible-not-in-sync"));
 }
 
-TEST(Steps, a_shorter_second_copy_of_a_log_is_ignored_only_in_the_same_process) {
+// A broker emits no events of a second copy that it sets aside.
+TEST(Steps, a_log_continues_at_the_end_of_its_last_recovery) {
   for (const bool restarts : {false, true}) {
     Story story(cluster());
     story.tell(1, LogRecovered{"orders", 0, 0, 5, true, {}, 0});
     if (restarts) story.tell(1, NodeStarted{"b1"});
     story.tell(1, LogRecovered{"orders", 0, 0, 3, true, {}, 0});
     story.tell(1, LogAppended{"orders", 0, story.batch(5), 0, 100});
-    EXPECT_EQ(breach(story, "log-offsets-gapless").empty(), !restarts);
+    EXPECT_NE(breach(story, "log-offsets-gapless"), "");
   }
 }
 
