@@ -12,6 +12,7 @@ namespace {
 // After an outage, TCP may wait up to 16 seconds before it tries to connect again, and an election
 // takes some more.
 constexpr int64_t kInTimeNs = 30'000'000'000;
+constexpr int64_t kRoundTripNs = 2'000'000'000;  // at most: controller.quorum.request.timeout.ms
 constexpr int64_t kCommitLookNs = 1'000'000'000;
 
 }  // namespace
@@ -32,7 +33,10 @@ ElectionChecks::ElectionChecks(QuorumFacts facts)
 
 void ElectionChecks::on(const Moment& moment, const TimePassed&) {
   if (moment.header.time_ns > next_late_ns_) judge_late(moment);
-  if (moment.header.time_ns > next_look_ns_) judge_commits(moment);
+  if (moment.header.time_ns <= next_look_ns_) return;
+  next_look_ns_ = moment.header.time_ns + kCommitLookNs;
+  judge_commits(moment);
+  judge_replaced_leaders(moment);
 }
 
 void ElectionChecks::on(const Moment& moment, const history::ControllerState& event) {
@@ -42,6 +46,10 @@ void ElectionChecks::on(const Moment& moment, const history::ControllerState& ev
   found->second.role = event.role;
   found->second.epoch = event.epoch;
   found->second.leader = event.leader;
+  if (event.role == "leader" && event.epoch > last_leader_.first) {
+    last_leader_ = {event.epoch, moment.header.node};
+    changed_ns_ = moment.header.time_ns;
+  }
   look(moment.header.time_ns);
 }
 
@@ -70,6 +78,7 @@ void ElectionChecks::on(const Moment& moment, const history::FaultInjected& even
 
 void ElectionChecks::on(const Moment& moment, const history::FaultHealed& event) {
   active_.erase(event.fault);
+  changed_ns_ = moment.header.time_ns;
   look(moment.header.time_ns);
 }
 
@@ -137,7 +146,6 @@ void ElectionChecks::note_commits(int64_t now_ns, const history::ControllerState
 }
 
 void ElectionChecks::judge_commits(const Moment& moment) {
-  next_look_ns_ = moment.header.time_ns + kCommitLookNs;
   for (const Group& group : groups_) {
     if (group.led_since_ns < 0) continue;
     const int32_t leader = controllers_.at(group.members.front()).leader;
@@ -153,6 +161,26 @@ void ElectionChecks::judge_commits(const Moment& moment) {
     finding.since_ns = since_ns;
     violated(std::move(finding));
     controller.writes_since_ns = moment.header.time_ns;  // reported once
+  }
+}
+
+bool ElectionChecks::works(int32_t node) const { return can_talk({.members = {node}}); }
+
+// KAFKA-15489: brokers that reach only this controller would follow it forever. A leader waits for
+// one and a half fetch timeouts and round trips. Each fault that ends may deliver an old fetch.
+void ElectionChecks::judge_replaced_leaders(const Moment& moment) {
+  const int64_t in_time_ns = (facts_.fetch_timeout_ns + kRoundTripNs) * 3 / 2 + kRoundTripNs;
+  if (moment.header.time_ns <= changed_ns_ + in_time_ns) return;
+  for (const auto& [node, controller] : controllers_) {
+    if (controller.role != "leader" || controller.epoch >= last_leader_.first || !works(node))
+      continue;
+    Finding finding = finding_at(
+        moment, {.partition = {"__cluster_metadata", 0}}, "replaced-controller-resigns", "",
+        fmt::format("node {} still leads in epoch {}, although node {} has been elected "
+                    "in epoch {}",
+                    node, controller.epoch, last_leader_.second, last_leader_.first));
+    finding.since_ns = std::exchange(changed_ns_, moment.header.time_ns);
+    violated(std::move(finding));
   }
 }
 

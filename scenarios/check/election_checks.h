@@ -2,7 +2,7 @@
 // L2: controllers that can talk to each other elect a leader, even while something else is broken.
 // A group is a majority of the controllers. While the members of any group work and hear each other
 // within a second, one such group must have a leader that all its members follow, or elect one in
-// time. That leader must also commit in time what it writes.
+// time. That leader must also commit in time what it writes, and the one before it must resign.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,7 @@ namespace faultline::check {
 struct QuorumFacts {
   std::vector<int32_t> controllers;       // nodes; empty: L2 is not checked
   std::vector<Disturbance> disturbances;  // disturbances of these controllers
+  int64_t fetch_timeout_ns = 0;           // controller.quorum.fetch.timeout.ms
 };
 
 class ElectionChecks final : public PropertyChecker {
@@ -64,11 +65,15 @@ class ElectionChecks final : public PropertyChecker {
   void judge_late(const Moment& moment);
   void note_commits(int64_t now_ns, const history::ControllerState& event, Controller& controller);
   void judge_commits(const Moment& moment);
+  bool works(int32_t node) const;
+  void judge_replaced_leaders(const Moment& moment);
 
   QuorumFacts facts_;
   std::map<int32_t, Controller> controllers_;
   std::vector<Group> groups_;
-  std::set<uint32_t> active_;  // faults in progress
+  std::set<uint32_t> active_;                        // faults in progress
+  std::pair<int32_t, int32_t> last_leader_{-1, -1};  // epoch and node
+  int64_t changed_ns_ = 0;                           // when the last leader began, or a fault ended
   int64_t next_late_ns_ = INT64_MAX;
   int64_t next_look_ns_ = 0;  // for records that are not committed
 };

@@ -61,7 +61,8 @@ inline constexpr Property kProperties[] = {
      "live-after-heal"},
     {"L2", "controllers that can talk have a leader",
      "If most controllers work and can reach each other within a second, one of them leads after "
-     "at most half a minute and commits what it writes, even while something else is broken.",
+     "at most half a minute and commits what it writes, even while something else is broken. "
+     "The leader that it replaces resigns.",
      "elected-controller"},
     {"L3", "working replicas are used",
      "A broker that works, keeps up and can be reached stays in sync, and a dead leader is "

@@ -122,6 +122,8 @@ inline constexpr Rule kRules[] = {
     {"snapshot-equals-metadata", "a snapshot contains all metadata", Rule::kStep},
     {"dead-disk-costs-its-partitions", "a broker survives the loss of one of its disks"},
     {"controllers-commit", "the leader of most controllers commits what it writes", Rule::kWait},
+    {"replaced-controller-resigns",
+     "a leader of the controllers that has lost its majority resigns", Rule::kWait},
     {"stable-offset-in-high-watermark", "the last stable offset is at most the high watermark",
      Rule::kStep},
     {"stable-offset-waits", "the last stable offset does not pass an open transaction",

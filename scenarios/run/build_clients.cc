@@ -11,6 +11,13 @@
 namespace faultline::scenarios {
 namespace {
 
+// With the consumer protocol, the brokers set the session. Members report it to the checkers.
+void set_session(const Scenario& scenario, client::ConsumerConfig& config) {
+  if (config.group.is_consumer_protocol)
+    config.group.session_timeout =
+        milliseconds(broker_integer(scenario, "group.consumer.session.timeout.ms"));
+}
+
 // Returns delete.retention.ms of the compacted topic that the client writes to, if any.
 std::optional<int64_t> delete_retention_ms(const Scenario& scenario, const Client& client) {
   const std::vector<std::string> written =
@@ -59,9 +66,7 @@ std::unique_ptr<sim::Program> ClientBuilder::client(Env& env, const Client& clie
     if (client.type == ClientType::kShareConsumer)
       return make_share_program(env, client, std::move(*config), signals_.begin);
     if (client_integer(client, "application.windows.ms") > 0) config->group.auto_commit = false;
-    if (config->group.is_consumer_protocol)
-      config->group.session_timeout =
-          milliseconds(broker_integer(scenario_, "group.consumer.session.timeout.ms"));
+    set_session(scenario_, *config);
     return make_consumer_program(env, client, partitions_of(client), std::move(*config),
                                  signals_.begin);
   }
@@ -83,6 +88,7 @@ rpc::Security ClientBuilder::security_of(Env& env, const std::string& user) cons
 ClientHalves ClientBuilder::halves_of(Env& env, const Client& client) const {
   Result<ClientHalves> halves = split_settings(properties_of(client), client.id);
   ASSERT(halves.has_value());  // as above
+  set_session(scenario_, halves->consumer);
   halves->producer.safety = halves->consumer.safety = client_rules_of(scenario_);
   halves->producer.connection.security = halves->consumer.connection.security =
       security_of(env, client.user);

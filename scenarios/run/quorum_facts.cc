@@ -138,6 +138,8 @@ check::QuorumFacts quorum_facts(const Scenario& scenario, const sim::FaultPlan& 
   if (changes_quorum(scenario) || cluster.is_alone() || cluster.network.latency.p99 > kInTime)
     return facts;
   facts.controllers = controllers_of(scenario);
+  facts.fetch_timeout_ns =
+      milliseconds(broker_integer(scenario, "controller.quorum.fetch.timeout.ms")).ns;
   for (const sim::PlannedFault& fault : plan.faults)
     if (!fault.waits_for_role())
       facts.disturbances.push_back(disturbances_of(scenario, fault).of_controllers);

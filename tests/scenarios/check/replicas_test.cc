@@ -565,6 +565,19 @@ TEST(ElectionChecks, do_not_count_a_leader_that_is_cut_off) {
   EXPECT_EQ(violated(story.end()), "L2");
 }
 
+TEST(ElectionChecks, trip_on_a_replaced_leader_that_works_and_does_not_resign) {
+  for (const std::string course : {"resigns", "is paused", "goes on"}) {
+    ElectionStory story;
+    story.lead(3, {1, 2}, 1);
+    if (course == "is paused") story.begin(1);
+    story.lead(1, {2}, 2);
+    story.pass(3);
+    if (course == "resigns") story.state(3, "resigned", 1, 3);
+    story.pass(20);
+    EXPECT_EQ(violated(story.end()), course == "goes on" ? "L2" : "") << course;
+  }
+}
+
 // Three brokers: node 1 leads the controllers and the partition, and faults 1 and 2 concern node 3.
 struct NeglectStory : ElectionStory {
   static CheckSuite::Options options(int64_t session_s) {
