@@ -109,6 +109,10 @@ class ClientsDetective : public Detective {
       needs_.erase({node(), ApiKey::kFetch});
   }
   void on(const ReadThrough&) { needs_.erase({node(), ApiKey::kFetch}); }
+  void on(const IdentityLost&) { sends_.erase(node()); }
+  void on(const OperationAsked& event) {
+    has_deleted_topics_ |= event.what == OperationAsked::kDeleteTopic;
+  }
   void on(const ClientStopped&) { forget(); }
   void on(const NodeCrashed&) { forget(); }
   void on(const NodeStopped&) { forget(); }
@@ -152,6 +156,7 @@ class ClientsDetective : public Detective {
     for (const auto& [key, series] : attempts_.all()) {
       if (series.failures < kRefusalsMin || now_ns() - series.sent.time_ns > kPatienceNs) continue;
       if (key.api == ApiKey::kMetadata || !is_calm()) continue;
+      if (has_deleted_topics_ && series.error.starts_with("UNKNOWN_TOPIC")) continue;
       const std::string_view api = wire::api_info(key.api).name;
       const bool is_misdirected = std::ranges::count(kErrorsOfClients, series.error) > 0;
       const Decision since = step_of(series.failing_since);
@@ -179,6 +184,9 @@ class ClientsDetective : public Detective {
       if (!series.is_received || series.is_answered || !started ||
           series.sent.before < std::max(*started, last_healed()))
         continue;
+      // The client may have closed the connection, and got its answer from another broker.
+      if (attempts_.latest(key.client, key.api)->first != key && key.api != ApiKey::kFetch)
+        continue;
       if (auto step = owed(step_of(series.sent), name(key.server),
                            fmt::format("does not answer the {} request of {}",
                                        wire::api_info(key.api).name, name(key.client))))
@@ -205,6 +213,7 @@ class ClientsDetective : public Detective {
   }
 
   Attempts attempts_;
+  bool has_deleted_topics_ = false;
   // Which broker has sent a client to which node last, and when.
   std::map<std::pair<int32_t, int32_t>, std::pair<int32_t, int64_t>> directions_;
   std::map<int32_t, Decision> joins_;         // since when a node is outside of its group

@@ -7,6 +7,7 @@
 
 #include "analysis/why/culprit/suspects.h"
 #include "broker/wire/messages/broker_heartbeat.h"
+#include "broker/wire/messages/describe_configs.h"
 #include "broker/wire/record_prefix.h"
 #include "broker/wire/records_metadata_brokers.h"
 #include "broker/wire/records_metadata_topics.h"
@@ -19,6 +20,7 @@ using history::BrokerDecided;
 using history::PartitionDecided;
 
 constexpr int32_t kNoElection = -2;
+constexpr int8_t kOfTopic = 2;  // the type of a config resource
 
 // The part of the metadata that events report.
 struct Metadata {
@@ -33,7 +35,14 @@ struct Metadata {
     }
   };
 
-  void apply(const wire::TopicRecord& record) { topics[record.topic_id] = record.name; }
+  void apply(const wire::TopicRecord& record) {
+    topics[record.topic_id] = record.name;
+    for (auto& [name, values] : configs[record.name]) values[end] = std::nullopt;
+  }
+  void apply(const wire::ConfigRecord& record) {
+    if (record.resource_type == kOfTopic)
+      configs[record.resource_name][record.name][end] = record.value;
+  }
   void apply(const wire::PartitionRecord& record) {
     const std::string& topic = topics[record.topic_id];
     partitions[{topic, record.partition_id}] = {
@@ -88,6 +97,9 @@ struct Metadata {
   std::map<TopicPartition, std::vector<int32_t>> replicas;
   // By the end of the batch that makes each.
   std::map<std::pair<Uuid, int32_t>, std::map<Offset, PartitionDecided>> versions;
+  // By topic, name, and the end of the batch that sets each. No value: the default.
+  std::map<std::string, std::map<std::string, std::map<Offset, std::optional<std::string>>>>
+      configs;
   std::map<int32_t, Broker> brokers;
   std::set<int32_t> changed;  // brokers
   Offset end = 0;
@@ -99,7 +111,7 @@ class MetadataDetective : public Detective {
   using Detective::Detective;
 
   void on(const history::WatermarkMoved& event) {
-    if (event.topic != kMetadataTopic) return;
+    if (event.topic != kMetadataTopic) return judge_minimum(event);
     const Replica& log = cluster_.replica(node(), id_of(event));
     // The previous commit has been applied by now.
     if (commit_ && commit_->node == node() && log.leads && log.settled_at < commit_->index)
@@ -153,6 +165,18 @@ class MetadataDetective : public Detective {
         if (each.leader_id >= 0) suspect(wrong_with(topic.topic_id, each));
   }
 
+  void on_answered(const wire::DescribeConfigsRequest&,
+                   const wire::DescribeConfigsResponse& response) {
+    for (const auto& result : response.results) {
+      if (result.resource_type != kOfTopic) continue;
+      for (const auto& each : result.configs)
+        if (const auto real = setting(result.resource_name, each.name); real && each.value != real)
+          suspect(fmt::format(
+              "applies the metadata records of topic {} and gets {}={}, although they say {}",
+              result.resource_name, each.name, each.value.value_or("null"), *real));
+    }
+  }
+
   std::optional<Decision> awaited() override {
     for (const auto& [id, applied] : applied_) {
       const Replica& log = cluster_.replica(id, {std::string(kMetadataTopic), 0});
@@ -182,6 +206,29 @@ class MetadataDetective : public Detective {
     int32_t node = -1;
     uint64_t index = 0;
   };
+
+  // Returns the setting of a topic, if it has one and the present node has applied it.
+  std::optional<std::string> setting(const std::string& topic, const std::string& name) {
+    const auto applied = applied_.find(node());
+    const auto& values = metadata_.configs[topic][name];
+    if (!metadata_.is_exact || cluster_.has_lost(kMetadataTopic) || values.empty() ||
+        applied == applied_.end() || applied->second.end < values.rbegin()->first ||
+        applied->second.end > metadata_.end)
+      return std::nullopt;
+    return values.rbegin()->second;
+  }
+
+  // With fewer replicas than that, all of them are enough.
+  void judge_minimum(const history::WatermarkMoved& event) {
+    if (event.in_sync.empty()) return;
+    const std::optional<std::string> real = setting(event.topic, "min.insync.replicas");
+    const bool may_be_limited = event.min_in_sync == std::ssize(metadata_.replicas[id_of(event)]);
+    if (real && *real != std::to_string(event.min_in_sync) && !may_be_limited)
+      suspect(
+          fmt::format("commits up to offset {} of {} with min.insync.replicas={}, although the "
+                      "metadata that it has applied says {}",
+                      event.offset - 1, name_of(event), event.min_in_sync, *real));
+  }
 
   // The answer must be a version of the partition that is not older than what the broker has
   // applied.
@@ -217,7 +264,7 @@ class MetadataDetective : public Detective {
         wire::fold_records(*bytes, [this](const wire::StateRecord& record) -> Result<void> {
           TRY_ASSIGN(const auto prefix,
                      wire::parse_metadata_prefix(record.value.value_or(Slice())));
-          metadata_.apply_one_of<wire::TopicRecord, wire::PartitionRecord,
+          metadata_.apply_one_of<wire::TopicRecord, wire::ConfigRecord, wire::PartitionRecord,
                                  wire::PartitionChangeRecord, wire::ClearElrRecord,
                                  wire::RegisterBrokerRecord, wire::BrokerRegistrationChangeRecord>(
               prefix);
@@ -251,8 +298,9 @@ class MetadataDetective : public Detective {
 }  // namespace
 
 std::unique_ptr<Detective> detective_of_metadata(const Case& shared) {
-  return std::make_unique<
-      Following<MetadataDetective, wire::MetadataRequest, wire::BrokerHeartbeatRequest>>(shared);
+  return std::make_unique<Following<MetadataDetective, wire::MetadataRequest,
+                                    wire::BrokerHeartbeatRequest, wire::DescribeConfigsRequest>>(
+      shared);
 }
 
 }  // namespace faultline::why

@@ -148,6 +148,11 @@ class TransactionsDetective : public Detective {
   void on(const TransactionDecided& event) {
     has_coordinators_ = true;
     judge_abort(event);
+    if (event.progress == TransactionDecided::kLoaded && is_too_early_to_load())
+      suspect(
+          fmt::format("takes over the transaction of {} before {} has committed what it has "
+                      "loaded",
+                      event.id, kTransactionsTopic));
     // A replaced coordinator may report an old state.
     if (event.progress != TransactionDecided::kStored &&
         (event.phase == "Ongoing" || event.epoch >= epochs_[event.producer_id]))
@@ -202,6 +207,17 @@ class TransactionsDetective : public Detective {
         stored_epochs_[{node(), request.producer_id}] < request.producer_epoch)
       suspect(fmt::format("fences the producer of {} in epoch {}, which it has not loaded", id,
                           request.producer_epoch));
+  }
+
+  // Returns whether each of the logs that the node coordinates may still lose its end.
+  bool is_too_early_to_load() const {
+    bool leads = false;
+    for (const auto& [key, log] : cluster_.replicas()) {
+      if (key.first != node() || key.second.topic != kTransactionsTopic || !log.leads) continue;
+      if (log.watermark() >= log.epoch_start) return false;
+      leads = true;
+    }
+    return leads;
   }
 
   // Only its producer may abort a transaction that has not begun.

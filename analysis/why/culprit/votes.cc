@@ -86,6 +86,7 @@ class VotesDetective : public Detective {
     const auto* const asked = only_partition(request);
     if (asked == nullptr || id_in(request.topics[0], 0).topic != kMetadataTopic) return;
     controllers_[node()].heard[exchange().client] = {asked->current_leader_epoch, this_step()};
+    if (voters_.contains(exchange().client)) controllers_[node()].heard_at = index_;
     const StoredBatch* const last = log_of(node()).batch_at(asked->fetch_offset - 1);
     if (last != nullptr && last->epoch == asked->last_fetched_epoch)
       fetched_[{node(), asked->current_leader_epoch}][exchange().client].emplace(
@@ -101,6 +102,7 @@ class VotesDetective : public Detective {
   }
 
   std::optional<Decision> awaited() override {
+    if (std::optional<Decision> step = unresigned()) return step;
     for (const int32_t voter : voters_)
       if (std::optional<Decision> step = uncommitted(voter)) return step;
     if (std::optional<Decision> step = repeated_resignation()) return step;
@@ -131,6 +133,7 @@ class VotesDetective : public Detective {
     uint64_t since = 0;                                         // in this role and epoch
     uint64_t asked_at = 0;                                      // for votes
     std::map<int32_t, std::pair<LeaderEpoch, Decision>> heard;  // the last fetch of each follower
+    uint64_t heard_at = 0;                                      // from a voter
     std::set<LeaderEpoch> voted_in;
     std::set<std::pair<LeaderEpoch, int32_t>> asked_by;
     std::map<std::pair<LeaderEpoch, bool>, std::set<int32_t>> granted;  // true: pre-votes
@@ -178,6 +181,17 @@ class VotesDetective : public Detective {
     Decision step = resignations_.front();
     step.nature = Decision::kRepeated;
     return step;
+  }
+
+  std::optional<Decision> unresigned() const {
+    if (failure_.finding.rule != "replaced-controller-resigns") return std::nullopt;
+    for (const auto& [id, old] : controllers_)
+      for (const auto& [other, next] : controllers_)
+        if (log_of(id).leads && next.state.epoch > old.state.epoch)
+          return owed(old.heard_at, name(id),
+                      "does not resign as the leader of the controllers, although no majority "
+                      "fetches from it");
+    return std::nullopt;
   }
 
   // Returns the batch that the node has to commit next, if it leads.

@@ -68,5 +68,20 @@ TEST(Why, what_is_no_run_is_bad_usage) {
             Exit::kBadUsage);
 }
 
+TEST(Why, names_a_controller_that_does_not_resign) {
+  const Scratch scratch;
+  const std::string run = scratch.file("cut-off.flrun");
+  const std::string file = scratch.write("cut-off.json", R"({ "version": 1, "name": "cut-off",
+    "cluster": { "brokers": ["b1", "b2", "b3"] }, "topics": { "orders": { "replication": 3 } },
+    "clients": [ { "id": "p1", "type": "producer", "topic": "orders", "rate": "2/s" } ],
+    "faults": { "timeline": [ { "at": "2s", "kind": "partition", "role": "controller", "for": "20s" } ] },
+    "until": { "time": "25s", "settle": "30s" } })");
+  EXPECT_EQ(faultline({"run", file}).exit, Exit::kHeld);
+  faultline({"run", file, "--set", R"(rules_off=["check_quorum"])", "--out", run});
+  const Captured told = faultline({"why", run, "--property", "L2", "--compare", "0"});
+  EXPECT_EQ(told.exit, Exit::kViolated) << told.err;
+  EXPECT_TRUE(told.out.contains("does not resign as the leader")) << told.out;
+}
+
 }  // namespace
 }  // namespace faultline::cli

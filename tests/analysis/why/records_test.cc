@@ -3,6 +3,8 @@
 // made-up runs in which b2 leads partition 0 of an internal topic, and b3 fetches each record.
 #include <gtest/gtest.h>
 
+#include "broker/wire/messages/broker_heartbeat.h"
+#include "broker/wire/messages/describe_configs.h"
 #include "broker/wire/messages/read_share_group_state.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/txn_offset_commit.h"
@@ -10,6 +12,7 @@
 #include "broker/wire/messages/write_txn_markers.h"
 #include "broker/wire/record_prefix.h"
 #include "broker/wire/records_group.h"
+#include "broker/wire/records_metadata_topics.h"
 #include "broker/wire/records_share_state.h"
 #include "broker/wire/records_transaction.h"
 #include "tests/analysis/why/right_and_wrong.h"
@@ -194,6 +197,53 @@ TEST(CulpritInRecords, is_a_leader_that_forgets_the_stored_deliveries) {
         run.add(1, ShareTaken{"cooks", "orders", 0, 0, 1, "m", is_wrong ? int16_t{1} : int16_t{3}});
       },
       "b1 loads the state of group cooks for orders-0, and forgets that offset 0 was delivered 2");
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_serves_what_is_not_committed) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(2, LogAppended{"__transaction_state", 0, {0, 0, 1}});
+        run.add(2, LeaderBegan{"__transaction_state", 0, 1, 1});
+        if (!is_wrong) run.add(2, WatermarkMoved{"__transaction_state", 0, 1, 1});
+        run.add(2, TransactionDecided{"till", 7, 3, "PrepareAbort", 1000, "loaded"});
+      },
+      "b2 takes over the transaction of till before");
+}
+
+// The controllers commit the setting of orders, and b1 applies it.
+void set_minimum(MadeUpRun& run, const std::string& value) {
+  const Slice batch = batch_of({wire::encode_metadata_record(
+      wire::ConfigRecord{2, "orders", "min.insync.replicas", value}, 0)});
+  run.add(3, LogAppended{"__cluster_metadata", 0, {0, 0, wire::BatchView(batch.view()).crc()}});
+  run.ask(
+      2, 3, wire::FetchRequest{},
+      {.responses = {{.topic_id = Uuid::from_words(0, 1), .partitions = {{.records = batch}}}}});
+  run.add(3, WatermarkMoved{"__cluster_metadata", 0, 1, 1});
+  run.ask(1, 3,
+          wire::BrokerHeartbeatRequest{
+              .broker_id = 1, .broker_epoch = 10, .current_metadata_offset = 0},
+          {.is_fenced = true});
+}
+
+TEST(CulpritInRecords, is_a_leader_that_commits_with_an_old_minimum) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        set_minimum(run, is_wrong ? "3" : "2");
+        commit_first(run);
+      },
+      "b1 commits up to offset 0 of orders-0 with min.insync.replicas=2, although");
+}
+
+TEST(CulpritInRecords, is_a_broker_that_describes_an_old_setting) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        set_minimum(run, is_wrong ? "3" : "2");
+        run.ask(kClient, 1, wire::DescribeConfigsRequest{},
+                {.results = {{.resource_type = 2,
+                              .resource_name = "orders",
+                              .configs = {{"min.insync.replicas", "2"}}}}});
+      },
+      "b1 applies the metadata records of topic orders and gets min.insync.replicas=2");
 }
 
 }  // namespace
