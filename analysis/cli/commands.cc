@@ -289,6 +289,10 @@ void add_explanations(CLI::App& app, Parsed& parsed) {
          "Compare a failure with at most this many similar runs, to find the decision that "
          "made the difference; fewer if the run has more than 60,000 events")
       ->capture_default_str();
+  why->add_option("--since", parsed.why.since,
+                  "An earlier build of faultline: run the same seed with it, and show the first "
+                  "steps that have changed")
+      ->type_name("PROGRAM");
   why->add_flag("--json", parsed.why.json, "Print the explanation as one JSON object");
 
   CLI::App* shrink =

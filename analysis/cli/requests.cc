@@ -6,9 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "analysis/why/traffic.h"
-#include "sim/trace/print.h"
-
 namespace faultline::cli {
 namespace {
 
@@ -17,8 +14,14 @@ bool is_named(const wire::ApiInfo& api, std::string_view name) {
   return std::ranges::equal(api.name, name, {}, lower, lower);
 }
 
-std::string line_of(const sim::EventPrinter& printer, const why::Passage& passage,
-                    const why::Exchange& exchange, bool json) {
+}  // namespace
+
+bool is_written(const why::Passage& passage) {
+  return passage.stage == why::Passage::kSent || passage.stage == why::Passage::kAnswered;
+}
+
+std::string message_line(const sim::EventPrinter& printer, const why::Passage& passage,
+                         const why::Exchange& exchange, bool json) {
   const bool is_request = passage.stage == why::Passage::kSent;
   const std::string from = printer.node_name(is_request ? exchange.client : exchange.server);
   const std::string to = printer.node_name(is_request ? exchange.server : exchange.client);
@@ -39,8 +42,6 @@ std::string line_of(const sim::EventPrinter& printer, const why::Passage& passag
          "\n";
 }
 
-}  // namespace
-
 Exit print_requests(const sim::RunFile& run, const sim::Selection& selection, bool json,
                     const Console& console) {
   const auto is_wanted = [&](const wire::ApiInfo& api) {
@@ -59,12 +60,10 @@ Exit print_requests(const sim::RunFile& run, const sim::Selection& selection, bo
   const sim::EventPrinter printer(run);
   for (const why::Passage& passage : traffic->passages) {
     const why::Exchange& exchange = traffic->exchanges[passage.exchange];
-    const bool is_written =
-        passage.stage == why::Passage::kSent || passage.stage == why::Passage::kAnswered;
     const bool is_of_node =
         !selection.node || selection.node == exchange.client || selection.node == exchange.server;
-    if (is_written && is_of_node && is_wanted(wire::api_info(exchange.api)))
-      console.print(line_of(printer, passage, exchange, json));
+    if (is_written(passage) && is_of_node && is_wanted(wire::api_info(exchange.api)))
+      console.print(message_line(printer, passage, exchange, json));
   }
   return Exit::kHeld;
 }

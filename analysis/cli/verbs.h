@@ -68,6 +68,7 @@ struct WhyOptions {
   std::string symptom;           // explain this symptom instead, permitted or not
   uint64_t futures = 0;          // how many to simulate from each of several moments; 0: none
   uint64_t compare = 40;         // similar runs, to find the decision that made the difference
+  std::string since;             // an earlier build of this program; empty: none
   bool json = false;
 };
 Exit why(const WhyOptions& options, const Console& console);

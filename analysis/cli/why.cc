@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/cli/earlier_build.h"
 #include "analysis/cli/files.h"
 #include "analysis/cli/symptom_option.h"
 #include "analysis/cli/verbs.h"
@@ -154,6 +155,15 @@ Exit why(const WhyOptions& options, const Console& console) {
   if (!told) {
     console.complain(fmt::format("faultline: {}: {}\n", options.run, told.error().detail));
     return Exit::kBadUsage;
+  }
+  if (!options.since.empty()) {
+    Result<why::BuildComparison> since = compare_with_build(*run, options.since);
+    if (!since) {
+      console.complain(
+          fmt::format("faultline: --since {}: {}\n", options.since, since.error().detail));
+      return Exit::kBadUsage;
+    }
+    told->since = std::move(*since);
   }
   const auto text_of = [&](const why::Explanation& explanation) {
     return options.json ? why::why_json(explanation)

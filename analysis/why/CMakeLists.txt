@@ -3,7 +3,7 @@ faultline_library(
   faultline_why
   SRCS chain.cc chain_machines.cc chain_members.cc chain_replicas.cc disk_view.cc explain.cc recorded_run.cc replica_cause.cc replica_view.cc run_events.cc stall.cc
        why_text.cc words.cc
-  HDRS chain.h culprit/culprit.h culprit/decisions.h difference.h disk_view.h explain.h nearest_run.h recorded_run.h replica_cause.h replica_view.h run_events.h stall.h
+  HDRS chain.h changed_steps.h culprit/culprit.h culprit/decisions.h difference.h disk_view.h explain.h nearest_run.h recorded_run.h replica_cause.h replica_view.h run_events.h stall.h
        traffic.h why_text.h words.h
   DEPS faultline_base faultline_env faultline_scenario_schema faultline_scenarios faultline_check
        faultline_outcome faultline_trace faultline_disk faultline_net faultline_server)
@@ -20,5 +20,7 @@ faultline_library(
   HDRS culprit/attempts.h culprit/cluster_state.h culprit/decoded_exchange.h culprit/detective.h culprit/log_contents.h culprit/reader.h culprit/suspects.h
   DEPS faultline_registry faultline_why faultline_wire)
 if(NOT FAULTLINE_WASM)
+  find_package(nlohmann_json REQUIRED)
+  faultline_library(faultline_changed_steps CATCHES SRCS changed_steps.cc DEPS faultline_why faultline_wire PRIVATE_LIBS nlohmann_json::nlohmann_json)
   faultline_library(faultline_model_runs SRCS model_run.cc HDRS model_run.h DEPS faultline_shell_text faultline_specs faultline_why)
 endif()

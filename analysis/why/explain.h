@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "analysis/report/outcome_text.h"
+#include "analysis/why/changed_steps.h"
 #include "analysis/why/difference.h"
 #include "broker/base/result.h"
 #include "scenarios/check/finding.h"
@@ -67,6 +68,7 @@ struct Explanation {
   std::vector<std::string> remarks;
   std::vector<Chance> chances;           // in order of time; empty: not computed
   std::optional<Difference> difference;  // from similar runs that hold; empty: not computed
+  std::optional<BuildComparison> since;
 
   // For the run of a model, whose times are step numbers: 3 s is step 3.
   bool counts_steps = false;

@@ -166,6 +166,25 @@ std::string difference_text(const Explanation& told, const TextOptions& options)
                          options.columns);
 }
 
+std::string since_text(const Explanation& told, const TextOptions& options) {
+  if (!told.since) return {};
+  const BuildComparison& since = *told.since;
+  const std::string_view outcome = since.steps.empty()           ? "takes the same steps"
+                                   : since.verdict == "held"     ? "breaks no promise"
+                                   : since.verdict == "violated" ? "breaks a promise"
+                                                                 : "tests no promise";
+  std::string text = labelled("since",
+                              fmt::format("{}, which {} with this seed{}", since.program, outcome,
+                                          since.has_messages ? "" : "; requests were not compared"),
+                              options.columns);
+  for (const ChangedStep& step : since.steps)
+    text +=
+        labelled(&step == since.steps.data() ? "changed" : "then",
+                 fmt::format("at {}, {} {}", time_text(told, step.time_ns), step.who, step.what),
+                 options.columns);
+  return text;
+}
+
 std::string chances_json(const Explanation& told) {
   std::string json;
   for (const Chance& chance : told.chances)
@@ -193,6 +212,21 @@ std::string difference_json(const Explanation& told) {
   json += ',';
   append_pair(json, "what", decision.what);
   return json + '}';
+}
+
+std::string since_json(const Explanation& told) {
+  if (!told.since) return {};
+  std::string json = fmt::format(R"(,"since":{{"requests":{},)", told.since->has_messages);
+  append_pair(json, "verdict", told.since->verdict);
+  json += R"(,"changed":[)";
+  for (const ChangedStep& step : told.since->steps) {
+    json += fmt::format(R"({}{{"time_ns":{},)", json.ends_with('[') ? "" : ",", step.time_ns);
+    append_pair(json, "who", step.who);
+    json += ',';
+    append_pair(json, "what", step.what);
+    json += '}';
+  }
+  return json + "]}";
 }
 
 std::string step_json(const Explanation& told, const ChainStep& step) {
@@ -234,6 +268,7 @@ std::string why_text(const Explanation& told, const TextOptions& options) {
   text += outcome_text(told, options);
   text += steps_text(told, options);
   text += difference_text(told, options);
+  text += since_text(told, options);
   text += chances_text(told, options);
   text += disk_text(told, options);
   for (const std::string& replica : told.replicas)
@@ -290,7 +325,7 @@ std::string why_json(const Explanation& told) {
     if (i > 0) json += ',';
     append_json_string(json, told.replicas[i]);
   }
-  return json + "]" + chances_json(told) + difference_json(told) + "}\n";
+  return json + "]" + chances_json(told) + difference_json(told) + since_json(told) + "}\n";
 }
 
 }  // namespace faultline::why

@@ -23,7 +23,7 @@ import everywhere
 import mutate
 import watched
 
-WHY_LINES = 24  # the verdict, the events and the decision
+WHY_LINES = 32  # the verdict, the events, the decision and the changed steps
 WHY_SECONDS = 120
 
 
@@ -47,10 +47,12 @@ def mutant_of(patch: str, root: pathlib.Path) -> mutate.Mutant:
     return mutate.Mutant(paths[0], 1, "patch", 0, len(text), patched, "", "")
 
 
-def explain(program: str, found: str) -> list[str]:
-    """Returns the first lines of what `faultline why` prints about the run that found the error."""
+def explain(program: str, original: str, found: str) -> list[str]:
+    """Returns the first lines of what `faultline why` prints about the run that found the error. Only its lines from
+    `since` on depend on the original program."""
     scenario, _, seed = found.rpartition(" ")
-    told = watched.run([program, "why", f"scenarios/{scenario}.json", "--seed", seed], str(everywhere.ROOT), WHY_SECONDS)
+    told = watched.run([program, "why", f"scenarios/{scenario}.json", "--seed", seed, "--since", original],
+                       str(everywhere.ROOT), WHY_SECONDS)
     return [line for line in told.output.splitlines() if line.strip()][:WHY_LINES]
 
 
@@ -64,7 +66,7 @@ def play(patch: str, planter: everywhere.JoinedPlanter, original: everywhere.Ori
     except (ValueError, RuntimeError) as bad:
         return {"bad": str(bad)}
     entry = everywhere.judge(program, original, seconds)
-    return entry | {"why": explain(program, entry["found"]) if entry["found"] else []}
+    return entry | {"why": explain(program, original.program, entry["found"]) if entry["found"] else []}
 
 
 def row(name: str, entry: dict[str, Any]) -> str:

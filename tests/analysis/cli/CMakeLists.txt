@@ -19,3 +19,9 @@ faultline_test(model_verb_test SRCS models_test.cc DEPS faultline_cli LABELS uni
 if(TARGET faultline_applications)
   faultline_test(real_brokers_test SRCS brokers_test.cc DEPS faultline_cli LABELS sim)
 endif()
+
+if(FAULTLINE_TESTS)
+  find_package(Python3 REQUIRED COMPONENTS Interpreter)
+  add_test(NAME why.since COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/since_test.py" $<TARGET_FILE:faultline>)
+  set_tests_properties(why.since PROPERTIES LABELS sim)
+endif()
