@@ -23,7 +23,8 @@ class KeptMembersChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const history::GroupJoining& event) {
     members_[reader_of(moment)] = {.group = event.group,
-                                   .session_ns = event.session_timeout_ms * 1'000'000};
+                                   .session_ns = event.session_timeout_ms * 1'000'000,
+                                   .joining_ns = moment.header.time_ns};
   }
   void on(const Moment& moment, const history::GroupAssigned&) {
     members_[reader_of(moment)].assigned_ns = moment.header.time_ns;
@@ -57,8 +58,9 @@ class KeptMembersChecker final : public PropertyChecker {
     const std::vector<int32_t> nodes = needed_by(moment.header.node);
     if (nodes.empty()) return;
     const int64_t changed_ns = std::max(moved_ns_, refused_ns);
+    // A fault may delay an assignment until the session has expired.
     const bool was_never_disturbed =
-        std::max(sources_.reach.sound_since(nodes), changed_ns) < member.assigned_ns;
+        sources_.reach.sound_since(nodes) <= member.joining_ns && changed_ns < member.assigned_ns;
     const int64_t next_heartbeat_ns = member.session_ns / 2;
     const bool has_recovered = std::max(sources_.reach.calm_since(nodes), changed_ns) <
                                moment.header.time_ns - next_heartbeat_ns - kServiceNs;
@@ -76,6 +78,7 @@ class KeptMembersChecker final : public PropertyChecker {
   struct Member {
     std::string group;
     int64_t session_ns = 0;
+    int64_t joining_ns = 0;
     int64_t refused_ns = 0;        // when a request last failed
     int64_t assigned_ns = kNever;  // kNever: it takes part in a rebalance
     // Counts only if the member gives up its partitions: it ignores a late response about an

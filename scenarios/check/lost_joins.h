@@ -23,7 +23,9 @@ class LostJoins {
   explicit LostJoins(int64_t patience_ns) : patience_ns_(patience_ns) {}
 
   void on(const Moment& moment, const history::GroupJoining& event) {
-    joins_[reader_of(moment)] = {event.group, moment.header.time_ns, false};
+    Join& join = joins_[reader_of(moment)];
+    const int64_t now_ns = moment.header.time_ns;
+    join = {event.group, now_ns, false, std::min(until_ns(join), now_ns)};
   }
   void on(const Moment& moment, const history::GroupAssigned&) { joins_.erase(reader_of(moment)); }
   void on(const Moment& moment, const history::LeaderBegan& event) {
@@ -43,7 +45,7 @@ class LostJoins {
       for (auto& [reader, join] : joins_) join.is_lost = true;
   }
 
-  // Returns until when the client waits in vain; 0 if it does not.
+  // Returns until when the client waits or has waited in vain; 0 if no request was lost.
   int64_t until_ns(const Reader& reader) const {
     const auto join = joins_.find(reader);
     return join == joins_.end() ? 0 : until_ns(join->second);
@@ -61,9 +63,10 @@ class LostJoins {
     std::string group;
     int64_t sent_ns = 0;
     bool is_lost = false;
+    int64_t given_up_ns = 0;  // when the client stopped waiting for an earlier one that was lost
   };
   int64_t until_ns(const Join& join) const {
-    return join.is_lost ? join.sent_ns + patience_ns_ : 0;
+    return join.is_lost ? join.sent_ns + patience_ns_ : join.given_up_ns;
   }
 
   const int64_t patience_ns_;

@@ -511,6 +511,20 @@ TEST(GroupCheckers, Gp5_and_Gp7_give_a_client_time_to_miss_a_lost_join) {
   }
 }
 
+TEST(GroupCheckers, Gp5_counts_from_the_retry_of_a_lost_join) {
+  for (const int64_t ms : {900, 1500}) {
+    GroupStory story({.faults_expected = false, .pace = {.join_wait_ns = 300'000'000'000}});
+    story.tell(Story::kBroker, history::LeaderBegan{"__consumer_offsets", 0, 1, 0});
+    story.tell(4, history::GroupJoining{"g", "m4", 100});
+    story.crash("power_loss");
+    story.tail();
+    story.time_ns += 900'000'000;
+    story.tell(4, history::GroupJoining{"g", "m4", 100});
+    story.time_ns += ms * 1'000'000;
+    EXPECT_EQ(story.end().property("Gp5")->violations > 0, ms == 1500);
+  }
+}
+
 TEST(GroupCheckers, Gp5_waits_for_no_member_that_was_closed_while_it_joined) {
   GroupStory story;
   story.tell(4, history::GroupJoining{"g", "m4", 100});

@@ -196,6 +196,13 @@ TEST(KeptMembers, trip_on_a_member_that_is_removed_for_no_reason) {
     story.tell(2, history::GroupDecided{"g", {"PreparingRebalance", 1, 1}, {"Empty", 2, 0}});
   };
   EXPECT_EQ(violations(rebalance_ends), "");
+  const auto late_assignment = [](ServiceStory& story) {
+    story.begin(1);
+    story.heal(1);
+    story.pass(1);
+    story.tell(kReader, history::GroupAssigned{"g", "m5", 1, {"orders"}, {{"orders", 0}}});
+  };
+  EXPECT_EQ(violations(late_assignment), "");
 }
 
 // A member reads a partition and leaves. The next leader of the group plans without it.
