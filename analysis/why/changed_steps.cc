@@ -21,7 +21,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr size_t kStepsShown = 3;
-constexpr size_t kStepsAligned = 80;  // of each run
+constexpr size_t kStepsAligned = 160;  // of each run
 constexpr size_t kFieldsShown = 4;
 constexpr size_t kValueColumnsMax = 200;
 
@@ -41,6 +41,13 @@ bool is_incidental(const Step& step) {
   const std::string& kind = step.object;
   return (kind.starts_with("net.") && kind != "net.closed") || kind.contains(" ApiVersions ") ||
          kind.ends_with(".reached") || kind == "broker.request";
+}
+
+// Returns whether the step is one of storage or replication, which almost any change disturbs.
+bool is_routine(const Step& step) {
+  const std::string& kind = step.object;
+  return kind.starts_with("disk.") || kind.contains(" the Fetch ") || kind == "log.appended" ||
+         kind == "log.flushed" || kind == "broker.high_watermark" || kind == "controller.state";
 }
 
 // Reads the events and messages of a run in the order of time.
@@ -256,14 +263,14 @@ ChangedStep describe(const Pair& pair) {
 
 std::vector<ChangedStep> describe_first(std::span<const Pair> pairs) {
   std::vector<ChangedStep> changes;
-  std::set<std::string> kinds;  // a repetition adds little, nor does a second step of the disk
+  std::set<std::string> kinds;  // a repetition adds little
   for (const Pair& pair : pairs) {
     // After the first change, most steps have another time.
     const bool is_same =
         pair.before != nullptr && pair.now != nullptr && pair.before->fields == pair.now->fields &&
         (!changes.empty() || std::abs(pair.before->time_ns - pair.now->time_ns) < 1000);
-    const std::string& kind = pair.any().object;
-    if (is_same || !kinds.insert(kind.starts_with("disk.") ? "disk" : kind).second) continue;
+    if (is_same || (!changes.empty() && is_routine(pair.any()))) continue;
+    if (!kinds.insert(pair.any().object).second) continue;
     changes.push_back(describe(pair));
     if (changes.size() == kStepsShown) break;
   }
