@@ -59,7 +59,9 @@ class ConsumerGroupsDetective : public Detective {
     Group& group = groups_[request.group_id];
     Member& member = group.members[request.member_id];
     member.node = exchange().client;
-    member.received_ns = now_ns();
+    received_ns_[&exchange()] = now_ns();
+    if (request.rebalance_timeout_ms >= 0)
+      member.rebalance_ns = request.rebalance_timeout_ms * int64_t{1'000'000};
     // A heartbeat whose connection has broken may still raise the epoch.
     member.has_overlap = std::exchange(member.open, &exchange()) != nullptr;
     if (request.member_epoch == 0) change(group, member.given, {});
@@ -92,10 +94,14 @@ class ConsumerGroupsDetective : public Detective {
         response.error_code == Error::kNone && request.member_epoch >= 0 ? node() : -1;
     if (member.coordinator < 0) return;
     member.answered = this_step();
-    member.safe_until_ns = member.received_ns + sessions_ns_[request.member_id];
-    member.epoch = response.member_epoch;
+    member.safe_until_ns = received_ns_[&exchange()] + sessions_ns_[request.member_id];
+    if (std::exchange(member.epoch, response.member_epoch) != response.member_epoch)
+      member.release_by_ns = INT64_MAX;
     if (!response.assignment) return;
     const Partitions given = set_of(response.assignment->topic_partitions);
+    if (member.rebalance_ns && !std::ranges::includes(given, member.reported))
+      member.release_by_ns =
+          std::min(member.release_by_ns, received_ns_[&exchange()] + *member.rebalance_ns);
     for (const auto& [id, other] : group.members)
       for (const TopicPartition& each : given)
         if (&other != &member && is_recent(other) && other.reported.contains(each) &&
@@ -143,10 +149,11 @@ class ConsumerGroupsDetective : public Detective {
     int32_t node = -1;
     int32_t coordinator = -1;  // that accepted its last heartbeat, if one did
     Decision answered;
-    int64_t received_ns = 0;         // its last heartbeat
-    int64_t safe_until_ns = 0;       // the earliest end of its session
-    const Exchange* open = nullptr;  // its last heartbeat, until that is answered
-    bool has_overlap = false;        // with the heartbeat before it
+    int64_t safe_until_ns = 0;            // the earliest end of its session
+    std::optional<int64_t> rebalance_ns;  // its timeout
+    int64_t release_by_ns = INT64_MAX;    // after that, it is removed
+    const Exchange* open = nullptr;       // its last heartbeat, until that is answered
+    bool has_overlap = false;             // with the heartbeat before it
     int32_t epoch = 0;
     Partitions given;
     Partitions reported;
@@ -165,10 +172,11 @@ class ConsumerGroupsDetective : public Detective {
       for (const int32_t partition : topic.partitions) partitions.insert(id_in(topic, partition));
     return partitions;
   }
-  // Returns whether the session of the member cannot have expired. It begins with the request, and
+  // Returns whether no timeout of the member can have expired. Each begins with the request, and
   // the response may wait for the log.
   bool is_recent(const Member& member) const {
-    return !member.is_classic && member.coordinator == node() && now_ns() < member.safe_until_ns;
+    return !member.is_classic && member.coordinator == node() &&
+           now_ns() < std::min(member.safe_until_ns, member.release_by_ns);
   }
   void change(Group& group, Partitions& partitions, Partitions to) const {
     for (const Partitions* side : {&partitions, &to})
@@ -215,6 +223,7 @@ class ConsumerGroupsDetective : public Detective {
   }
 
   std::map<std::string, Group> groups_;
+  std::map<const Exchange*, int64_t> received_ns_;           // heartbeats may overlap
   std::map<std::pair<int32_t, uint64_t>, std::string> ids_;  // the last, by node and entity
   std::map<std::string, int64_t> sessions_ns_;               // by member
   std::map<std::string, Partitions> told_;                   // ever, by member

@@ -93,6 +93,12 @@ class OffsetsDetective : public Detective {
     bool is_acked = false;
   };
   struct Load {
+    Offset offset_of(const TopicPartition& id) const {
+      const auto found =
+          std::ranges::find(offsets, id, [](const auto& each) { return id_of(each); });
+      return found == offsets.end() ? -1 : found->offset;
+    }
+
     uint64_t index = 0;
     std::vector<history::GroupOffset> offsets;
   };
@@ -136,9 +142,25 @@ class OffsetsDetective : public Detective {
 
   void judge_all(const std::string& group, const std::string& topic, const auto& answers,
                  bool must_be_stable) {
-    for (const auto& each : answers)
-      if (each.error_code == Error::kNone)
-        judge({group, {topic, each.partition_index}}, each.committed_offset, must_be_stable);
+    for (const auto& each : answers) {
+      const Key key{group, {topic, each.partition_index}};
+      if (each.error_code == Error::kNone) judge(key, each.committed_offset, must_be_stable);
+      if (each.error_code == Error::kUnstableOffsetCommit) judge_unstable(key);
+    }
+  }
+
+  // The offsets of a transaction that was complete before the load are not pending.
+  void judge_unstable(const Key& key) {
+    const Load& load = loads_[{node(), key.first}];
+    if (load.offset_of(key.second) >= 0 || has_deletions_ || emptied_.contains(key.second.topic))
+      return;
+    for (const Commit& each : commits_[key])
+      if (each.is_acked && each.completed < load.index)
+        suspect(wrong_step(
+            load.index, name(),
+            fmt::format("becomes the coordinator of group {} and loads no offset for {}, "
+                        "although a transaction has committed offset {}",
+                        key.first, key.second.to_string(), each.offset)));
   }
 
   void judge(const Key& key, Offset told, bool must_be_stable) {
@@ -183,9 +205,7 @@ class OffsetsDetective : public Detective {
                                                : "its transaction is open";
     }
     const Load& load = loads_[{node(), key.first}];
-    const auto loaded =
-        std::ranges::find(load.offsets, key.second, [](const auto& each) { return id_of(each); });
-    const bool is_from_load = (loaded == load.offsets.end() ? -1 : loaded->offset) == told &&
+    const bool is_from_load = load.offset_of(key.second) == told &&
                               load.index >= (certain == nullptr ? 1 : certain->answered);
     if (!is_from_load) return suspect(returns + ", although " + why);
     suspect(wrong_step(load.index, name(),

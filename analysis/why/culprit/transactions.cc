@@ -141,6 +141,10 @@ class TransactionsDetective : public Detective {
     if ((phase.starts_with("Complete") || phase == "Empty") &&
         log.led_epoch == cluster_.decided(id_of(event)).epoch)
       suspect(begins + ", although its coordinator has it in state " + phase);
+    for (const auto& [id, open] : cluster_.transactions().open_at_leaders())
+      if (id == id_of(event) && open.producer == event.producer_id && open.epoch == event.epoch &&
+          open.first_offset >= log.epoch_start && log.led_epoch == cluster_.decided(id).epoch)
+        suspect(fmt::format("{}, although it is open since offset {}", begins, open.first_offset));
     if (!may_be_added(event.producer_id, event.epoch, id_of(event)))
       suspect(begins + ", although its coordinator has not added that partition");
   }
@@ -296,6 +300,9 @@ class TransactionsDetective : public Detective {
 
   std::string missing_marker(ProducerId producer, const TopicPartition& id, uint64_t asked) const {
     const Replica& log = cluster_.replica(node(), id);
+    if (!log.leads && log.settled_at < asked)
+      return fmt::format("confirms a marker for {}, although it does not lead that partition",
+                         id.to_string());
     const auto is_marker = [&](const StoredBatch& each) {
       return each.producer == producer && each.sequence < 0;
     };

@@ -87,7 +87,9 @@ class ABrokerWithoutABug : public testing::TestWithParam<std::string> {};
 // CAMPAIGN_SEEDS sets the number of seeds for each scenario.
 TEST_P(ABrokerWithoutABug, takes_no_wrong_decision) {
   const char* const wanted = std::getenv("CAMPAIGN_SEEDS");
-  const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : 2;
+  // In seeds 3 and 10 of late-requests, a member never learns that it must release a partition.
+  const uint64_t usual = GetParam() == "late-requests" ? 10 : 2;
+  const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : usual;
   const scenarios::Scenario scenario = scenario_in(GetParam() + ".json");
   for (uint64_t seed = 1; seed <= seeds; ++seed) {
     const sim::RunFile run = record_run(scenario, {.seed = seed});

@@ -5,6 +5,7 @@
 
 #include "broker/wire/messages/broker_heartbeat.h"
 #include "broker/wire/messages/describe_configs.h"
+#include "broker/wire/messages/offset_fetch.h"
 #include "broker/wire/messages/read_share_group_state.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/txn_offset_commit.h"
@@ -244,6 +245,46 @@ TEST(CulpritInRecords, is_a_broker_that_describes_an_old_setting) {
                               .configs = {{"min.insync.replicas", "2"}}}}});
       },
       "b1 applies the metadata records of topic orders and gets min.insync.replicas=2");
+}
+
+TEST(CulpritInRecords, is_a_follower_that_confirms_a_marker) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        const KafkaError error = is_wrong ? KafkaError::kNone : KafkaError::kNotLeaderOrFollower;
+        run.ask(3, 2, wire::WriteTxnMarkersRequest{}, {{{7, {{"orders", {{0, error}}}}}}});
+      },
+      "b2 confirms a marker for orders-0, although it does not lead");
+}
+
+TEST(CulpritInRecords, is_a_leader_that_begins_an_open_transaction_again) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 0, -1, "begun"});
+        if (!is_wrong) run.add(1, LogTransaction{"orders", 0, 7, 0, 0, 1, "aborted"});
+        run.add(1, LogTransaction{"orders", 0, 7, 0, 2, -1, "begun"});
+      },
+      "b1 begins a transaction of producer 7 at offset 2 of orders-0, although it is open");
+}
+
+TEST(CulpritInRecords, is_a_coordinator_that_loads_a_committed_offset_as_pending) {
+  expect_culprit(
+      [](MadeUpRun& run, bool is_wrong) {
+        run.ask(kClient, 2,
+                wire::TxnOffsetCommitRequest{
+                    .group_id = "vans",
+                    .producer_id = 7,
+                    .topics = {{.name = "orders", .partitions = {{.committed_offset = 5}}}}},
+                {.topics = {{.name = "orders", .partitions = {{}}}}}, 5);
+        run.add(2, TransactionDecided{"till", 7, 3, "PrepareCommit", 1000, "loaded"});
+        if (is_wrong)
+          run.add(2, TransactionDecided{"till", 7, 3, "CompleteCommit", 1000, "loaded"});
+        run.add(3, OffsetsLoaded{"vans", {}});
+        run.ask(kClient, 3, wire::OffsetFetchRequest{.group_id = "vans"},
+                {.topics = {{.name = "orders",
+                             .partitions = {{.error_code = KafkaError::kUnstableOffsetCommit}}}}},
+                7);
+      },
+      "b3 becomes the coordinator of group vans and loads no offset for orders-0");
 }
 
 }  // namespace
