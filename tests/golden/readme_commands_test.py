@@ -44,6 +44,8 @@ def complaint(program: Path, page: str) -> str:
         Path(folder, "scenarios").symlink_to(ROOT / "scenarios")
         Path(folder, "incident").symlink_to(ROOT / "tests/analysis/incident/cases/01-lost-after-leader-crash")
         Path(folder, "now.txt").write_text(LAYOUT, encoding="utf-8")
+        for copy in re.findall(r"^    cp build/bin/faultline (\w+)", page, re.MULTILINE):
+            Path(folder, copy).symlink_to(program)
         for command in commands(page):
             run = subprocess.run(f"'{program}' {shortened(command)}", shell=True, cwd=folder, capture_output=True,
                                  text=True, check=False)
