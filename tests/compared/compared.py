@@ -145,7 +145,7 @@ def layouts(_rounds: int) -> Iterable[Row]:
     racks, text, replicas = generated()
     plan = run(FAULTLINE, "layout", "propose", "-", "--rack-of", racks, text=text)
     yield Row(f"Put {replicas:,} replicas on 40 brokers in order",
-              f"{moves('even', plan.text):,} moves, the fewest possible, in {plan.cpu_s:.1f} s", "Cruise Control", "not run")
+              f"{moves('even', plan.text):,} moves, the fewest possible, in {plan.cpu_s:.1f} s", "Cruise Control", "see below")
     small = [("t", number, replicas) for number, replicas in enumerate(REPLACED)]
     plan = run(FAULTLINE, "layout", "propose", "-", "--rack-of", RACKS, "--remove", "4", text=described(small))
     yield Row("Replace a broker", f"{moves('legal', plan.text)} moves", "topicmappr", f"{TOPICMAPPR_MOVES['replace']} moves, as its test expects")
