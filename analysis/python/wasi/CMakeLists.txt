@@ -85,7 +85,7 @@ list(
   cli
   demo_main.cc main.cc
   incident_files.cc reproduce.cc reproduce_text.cc
-  calibrate.cc certificates.cc import.cc layout_play.cc metrics.cc run_on_nodes.cc stream_port.cc)
+  calibrate.cc certificates.cc earlier_build.cc import.cc layout_play.cc metrics.cc run_on_nodes.cc stream_port.cc)
 faultline_sources_of(
   analysis/cli faultline_cli SRCS ${cli} ../python/wasi/left_out.cc
   DEPS faultline_base faultline_check faultline_columns faultline_layout faultline_layout_sources faultline_model_runs

@@ -4,6 +4,7 @@
 
 #include "analysis/cli/calibrate_options.h"
 #include "analysis/cli/certificates_options.h"
+#include "analysis/cli/earlier_build.h"
 #include "analysis/cli/import_options.h"
 #include "analysis/cli/layout_options.h"
 #include "analysis/cli/metrics_options.h"
@@ -51,6 +52,10 @@ Exit run_stream(const StreamOptions&, const scenarios::Stream&, const Console& c
 
 Exit layout_play(const LayoutOptions&, const Console& console) {
   return refuse(console, "layout play");
+}
+
+Result<why::BuildComparison> compare_with_build(const sim::RunFile&, const std::string&) {
+  return fail(ErrorCode::kUnsupported, "this needs the native program");
 }
 
 }  // namespace faultline::cli
