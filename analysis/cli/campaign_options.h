@@ -25,7 +25,8 @@ struct CheckOptions {
   bool fingerprints = false;  // print `seed fingerprint verdict` for each seed
   bool twice = false;         // run each seed twice in this process
   bool json = false;
-  bool verbose = false;            // also print what was reached inside the broker
+  bool verbose = false;     // also print what was reached inside the broker
+  bool each_place = false;  // instead of seeds: one kill at each kind of place of the applications
   bool until_interrupted = false;  // an endless campaign, in the folder `out`
 };
 

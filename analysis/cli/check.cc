@@ -12,9 +12,11 @@
 #include <unistd.h>
 
 #include "analysis/cli/campaign_text.h"
+#include "analysis/cli/each_place.h"
 #include "analysis/cli/endless_check.h"
 #include "analysis/cli/files.h"
 #include "analysis/cli/interrupt.h"
+#include "analysis/cli/long_run.h"
 #include "analysis/cli/processors.h"
 #include "analysis/cli/stored_results.h"
 #include "analysis/cli/symptom_option.h"
@@ -351,6 +353,7 @@ bool save_all(const CheckOptions& options, const Job& job, const Console& consol
 }  // namespace
 
 Exit check(const CheckOptions& options, const Console& console) {
+  if (options.each_place) return check_each_place(options, console);
   if (options.until_interrupted) return check_endlessly(options, console);
   auto job = prepare(options, console);
   if (!job) return job.error();
@@ -361,6 +364,9 @@ Exit check(const CheckOptions& options, const Console& console) {
     return refuse_check(
         console, fmt::format("--since {}: these results are for another scenario or other settings",
                              options.since));
+  warn_of_memory(job->scenario,
+                 std::min<uint64_t>(job->jobs, job->results.seeds.count().value_or(job->jobs)),
+                 /*keeps_events=*/false, console);
   const InterruptGuard guard;
   if (options.resume.empty()) keep_unfinished(options, console);
   search::ResultsFile file(job->results_file, job->results);

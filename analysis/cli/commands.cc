@@ -218,6 +218,9 @@ void add_runs(CLI::App& app, Parsed& parsed) {
   check->add_flag("--twice", parsed.check.twice,
                   "Run each seed twice; exit with 3 if the runs differ");
   check->add_flag("--json", parsed.check.json, "Print one JSON object per seed");
+  check->add_flag("--each-place", parsed.check.each_place,
+                  "Kill each application once at every kind of place: before and after each sync, "
+                  "rename, request and response");
 }
 
 void add_compare(CLI::App& app, CompareOptions& options) {

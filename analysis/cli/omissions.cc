@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/omissions.h"
 
+#include <ranges>
+
 #include <fmt/format.h>
 
 #include "broker/history/groups.h"
@@ -58,7 +60,7 @@ void Omissions::on_event(const sim::EventView& event) {
     });
   if (event.header.kind == history::BrokerAcked::kType.id)
     with_payload<history::BrokerAcked>(event.contents(), [&](const history::BrokerAcked& acked) {
-      written_.insert({acked.topic, acked.partition});
+      written_.try_emplace({acked.topic, acked.partition});
     });
   if (event.header.kind != history::Polled::kType.id) return;
   const std::string name = group_of(event.header);
@@ -66,7 +68,7 @@ void Omissions::on_event(const sim::EventView& event) {
   with_payload<history::Polled>(event.contents(), [&](const history::Polled& polled) {
     Group& group = groups_[name];
     if (!readers_.contains(event.header.node)) group.topics.insert(polled.topic);
-    if (!polled.records.empty()) group.read.insert({polled.topic, polled.partition});
+    if (!polled.records.empty()) group.read.try_emplace({polled.topic, polled.partition});
   });
 }
 
@@ -79,11 +81,16 @@ std::string Omissions::group_of(const EventHeader& header) const {
 
 std::map<std::string, std::vector<std::string>> Omissions::unread() const {
   std::map<std::string, std::vector<std::string>> unread;
-  for (const auto& [name, group] : groups_)
-    for (const TopicPartition& partition : written_)
-      if ((group.topics.contains(partition.topic) || group.assigned.contains(partition)) &&
-          !group.read.contains(partition))
+  for (const auto& [name, group] : groups_) {
+    std::set<TopicPartition> wanted = group.assigned;
+    for (const std::string& topic : group.topics)
+      for (auto at = written_.lower_bound({topic, 0});
+           at != written_.end() && at->first.topic == topic; ++at)
+        wanted.insert(at->first);
+    for (const TopicPartition& partition : wanted)
+      if (written_.contains(partition) && !group.read.contains(partition))
         unread[name].push_back(partition.to_string());
+  }
   return unread;
 }
 
@@ -92,10 +99,13 @@ std::string Omissions::text(const Console& console) const {
   for (const std::string& operation : operations_)
     text += fmt::format("  missed    {}\n",
                         wrapped("the cluster never carried out " + operation, console.columns, 12));
-  for (const auto& [group, partitions] : unread())
+  const auto groups = unread();
+  for (const auto& [group, partitions] : groups | std::views::take(kPartitionsShown))
     text += fmt::format("  unread    {}\n", wrapped(fmt::format("{} never read a record of {}",
                                                                 group, list_text(partitions)),
                                                     console.columns, 12));
+  if (groups.size() > kPartitionsShown)
+    text += fmt::format("            and {} more groups\n", groups.size() - kPartitionsShown);
   return text;
 }
 

@@ -13,6 +13,7 @@
 
 #include "analysis/cli/console.h"
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/recorder.h"
 
@@ -34,7 +35,7 @@ class Omissions final : public sim::EventObserver {
   struct Group {
     std::set<std::string> topics;       // whose partitions the group assigns
     std::set<TopicPartition> assigned;  // by the scenario
-    std::set<TopicPartition> read;
+    IndexedMap<TopicPartition, bool> read;
   };
 
   std::map<std::string, std::vector<std::string>> unread() const;  // partitions by group
@@ -44,7 +45,7 @@ class Omissions final : public sim::EventObserver {
   std::map<int32_t, std::string> readers_;                       // groups by node
   std::map<std::pair<int32_t, uint64_t>, std::string> members_;  // of applications, by consumer
   std::map<std::string, Group> groups_;
-  std::set<TopicPartition> written_;
+  IndexedMap<TopicPartition, bool> written_;
   std::vector<std::string> operations_;  // that were missed
   sim::EventObserver* const next_;
 };

@@ -3,13 +3,18 @@
 #include <fmt/format.h>
 
 #include "analysis/cli/files.h"
+#include "analysis/cli/long_run.h"
 #include "analysis/cli/playground_options.h"
 #include "analysis/cli/report_file.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/explain/report/page.h"
 #include "analysis/explain/report/run_page.h"
+#include "analysis/explain/report/summary_page.h"
 #include "analysis/explain/why/model_run.h"
 #include "analysis/support/output/shell_text.h"
+#include "scenarios/harness/schema/encoding.h"
+#include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/size.h"
 
 namespace faultline::cli {
 namespace {
@@ -23,6 +28,37 @@ Result<std::string> draw_model_run(const sim::RunFile& run) {
   return report::make_page(input);
 }
 
+bool is_too_large_for_events(const std::string& path) {
+  constexpr double kEventBytesMax = 1e9;
+  if (path.ends_with(".flrun") || !is_rewritable(path))
+    return false;  // a pipe can be read only once
+  const auto parsed =
+      scenarios::parse_scenario(scenarios::as_utf8(read_file(path).value_or("")), path);
+  return parsed.ok() && scenarios::size_of(parsed.scenario).events_memory > kEventBytesMax;
+}
+
+Exit report_summary(const ReportOptions& options, const std::string& out, const Console& console) {
+  const auto scenario = load_scenario(options.run, {}, console);
+  if (!scenario) return scenario.error();
+  if (!can_save(out, Content::kPage, console)) return Exit::kNoInput;
+  warn_of_memory(*scenario, 1, /*keeps_events=*/false, console);
+  auto watch = std::make_unique<LongRun>(console);
+  const scenarios::RunResult result =
+      scenarios::run_scenario(*scenario, {.seed = options.seed.value_or(scenario->seed),
+                                          .keep_choices = false,
+                                          .goes_on = [&](const scenarios::RunProgress& progress) {
+                                            return watch->goes_on(progress);
+                                          }});
+  watch.reset();
+  const std::string replay =
+      fmt::format("faultline run {} --seed {}", shell_quoted(options.run), result.seed);
+  if (!save(out, Content::kPage, report::summary_page(scenario->name, result.report, replay),
+            console))
+    return Exit::kNoInput;
+  console.print(out + "\n");
+  return InterruptGuard::was_interrupted() ? Exit::kInterrupted : Exit::kHeld;
+}
+
 }  // namespace
 
 Result<> write_report(const sim::RunFile& run, const std::string& replay, const std::string& path,
@@ -34,12 +70,14 @@ Result<> write_report(const sim::RunFile& run, const std::string& replay, const 
 }
 
 Exit report(const ReportOptions& options, const Console& console) {
+  const std::string out = options.out.empty() ? options.run + ".html" : options.out;
+  if (!options.is_playable && is_too_large_for_events(options.run))
+    return report_summary(options, out, console);
   const auto run = load_whole_run(options.run, options.seed, console);
   if (!run) return run.error();
   std::string replay = "faultline replay " + shell_quoted(options.run);
   if (!options.run.ends_with(".flrun"))
     replay = fmt::format("faultline run {} --seed {}", shell_quoted(options.run), run->info.seed);
-  const std::string out = options.out.empty() ? options.run + ".html" : options.out;
   if (!can_save(out, Content::kPage, console)) return Exit::kNoInput;
   std::string playground;
   if (options.is_playable) {

@@ -4,6 +4,7 @@
 
 #include "analysis/cli/files.h"
 #include "analysis/cli/files_read.h"
+#include "analysis/cli/long_run.h"
 #include "analysis/cli/omissions.h"
 #include "analysis/cli/printed_lines.h"
 #include "analysis/cli/queue_text.h"
@@ -53,11 +54,19 @@ Exit run(const RunVerbOptions& options, const Console& console) {
   scenarios::QueueAccounts queues(played, options.json ? &story : nullptr);
   Omissions omissions(played, &queues);
   PrintedLines printed(played, &omissions);
+  warn_of_memory(played, 1, !options.out.empty(), console);
+  auto watch = std::make_unique<LongRun>(console);
   scenarios::RunResult result = search::run_watched(
-      *scenario, {.seed = seed, .keep_events = !options.out.empty(), .observer = &printed},
+      *scenario,
+      {.seed = seed,
+       .keep_events = !options.out.empty(),
+       .observer = &printed,
+       .keep_choices = !options.out.empty(),
+       .goes_on = [&](const scenarios::RunProgress& progress) { return watch->goes_on(progress); }},
       [&](const search::Crash& crash) {
         console.print(options.json ? crash_json(crash) : crash_text(crash, console.columns));
       });
+  watch.reset();
   if (options.app_output == "-") {
     console.print_raw(printed.text());
   } else if (!options.app_output.empty() &&
@@ -85,6 +94,12 @@ Exit run(const RunVerbOptions& options, const Console& console) {
     console.print(fmt::format("  replay    {}\n", again));
     console.print(rules_text(*scenario, console, options.verbose));
     console.print(run_text(played, result, console, options.verbose));
+  }
+  if (result.stopped_because.ends_with("interrupted")) {
+    console.complain(fmt::format(
+        "faultline: interrupted after {} simulated seconds; the records were not read back{}\n",
+        result.simulated.to_ms() / 1000, options.out.empty() ? "" : ", and the run is not saved"));
+    return Exit::kInterrupted;
   }
   const Exit exit = exit_of(result.report.verdict);
   if (options.out.empty()) return exit;

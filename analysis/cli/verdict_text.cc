@@ -58,10 +58,14 @@ std::string faults_text(const scenarios::Scenario& scenario, const scenarios::Ru
     if (effects.count > 0)
       effect = fmt::format("{} effect{}", grouped(effects.count), effects.count == 1 ? "" : "s");
     if (effects.bytes > 0) effect += fmt::format(", {} bytes", grouped(effects.bytes));
+    if (!fault.struck.empty()) effect += ", " + fault.struck;
+    if (fault.waits_for_place() && !fault.within && fault.struck.empty())
+      effect += fmt::format(": the program never came to the place \"{}\"", fault.place);
     if (!fault.role.empty()) effect += fmt::format(", targeted at the {}", fault.role);
-    text += fmt::format("            {:>9}  {:<19} {:<6} {}\n",
-                        moment_text((fault.at + result.begin).ns), to_string(fault.kind),
-                        fault.waits_for_role() ? "none" : names[fault.node], effect);
+    text +=
+        fmt::format("            {:>9}  {:<19} {:<6} {}\n",
+                    moment_text((fault.at + fault.waited + result.begin).ns), to_string(fault.kind),
+                    fault.waits_for_role() ? "none" : names[fault.node], effect);
   }
   return text;
 }
@@ -150,7 +154,8 @@ std::string verdict_text(const std::string& scenario, const scenarios::RunResult
                      scenario, result.seed, result.recorder->fingerprint().to_string());
 }
 
-std::string account_text(const check::Account& account, const Console& console) {
+std::string account_text(const check::Account& all, const Console& console) {
+  const check::Account account = report::summed(all);
   size_t width = 9;
   for (const check::ClientAccount& client : account) width = std::max(width, width_of(client.name));
   std::string text;

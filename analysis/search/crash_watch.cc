@@ -52,6 +52,7 @@ class Watch final : public sim::EventObserver {
     crash_.run.info.scenario = scenario.name;
     crash_.run.info.seed = options.seed;
     crash_.run.types = describe_types(ShownTypes{});
+    for (const sim::TypeInfo& type : crash_.run.types) is_shown_[type.id] = true;
     crash_.run.events = sim::EventLog(Crash::kEventsShown);
     const scenarios::Scenario played = scenarios::played_by(options.seed, scenario);
     for (const auto& [name, node] : scenarios::number_nodes(played))
@@ -76,8 +77,7 @@ class Watch final : public sim::EventObserver {
   Watch& operator=(const Watch&) = delete;
 
   void on_event(const sim::EventView& event) override {
-    if (crash_.run.type(event.header.kind) != nullptr)
-      crash_.run.events.append(event.header, event.payload);
+    if (is_shown_[event.header.kind]) crash_.run.events.append(event.header, event.payload);
     if (next_ != nullptr) next_->on_event(event);
   }
 
@@ -116,6 +116,7 @@ class Watch final : public sim::EventObserver {
   const std::function<void(const Crash&)> report_;
   const std::terminate_handler terminate_before_ = std::set_terminate(on_terminate);
   Crash crash_;
+  std::vector<bool> is_shown_ = std::vector<bool>(UINT16_MAX + 1);  // by kind
   std::vector<char> stack_ = std::vector<char>(size_t{1} << 20);
   stack_t stack_before_ = {};
   std::array<struct sigaction, kDeadly.size()> before_ = {};

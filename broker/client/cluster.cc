@@ -32,6 +32,7 @@ const PartitionLeader* leader_in(const std::vector<PartitionLeader>& partitions,
 Cluster::Cluster(Env& env, const ConnectionConfig& config) : env_(env), config_(config) {}
 
 void Cluster::invalidate(const std::string& topic) {
+  ++changes_;
   const auto found = topics_.find(topic);
   if (found != topics_.end()) found->second.is_stale = true;
 }
@@ -45,6 +46,7 @@ bool Cluster::learn_leader(const TopicPartition& id, const PartitionLeader& lead
   if (index >= partitions.size() || leader.leader_epoch <= partitions[index].leader_epoch)
     return false;
   partitions[index] = leader;
+  ++changes_;
   return true;
 }
 
@@ -80,7 +82,14 @@ const PartitionLeader* Cluster::last_known_leader(const std::string& name,
 
 Connection* Cluster::usable_connection_to(int32_t broker_id) const {
   const auto broker = brokers_.find(broker_id);
-  return broker == brokers_.end() ? nullptr : usable_connection_to(broker->second);
+  if (broker == brokers_.end()) return nullptr;
+  size_t& place = places_[broker_id];
+  for (size_t tried = 0; tried < connections_.size(); ++tried, ++place) {
+    if (place >= connections_.size()) place = 0;
+    Connection* const connection = connections_[place].get();
+    if (connection->is_usable() && connection->endpoint() == broker->second) return connection;
+  }
+  return nullptr;
 }
 
 Connection* Cluster::usable_connection_to(const Endpoint& endpoint) const {
@@ -152,6 +161,7 @@ Task<Result<void>> Cluster::refresh(std::string name) {
 }
 
 void Cluster::learn(const wire::MetadataResponse& response) {
+  ++changes_;
   for (const auto& broker : response.brokers)
     brokers_[broker.node_id] = Endpoint{broker.host, static_cast<uint16_t>(broker.port)};
   for (const auto& topic : response.topics) {

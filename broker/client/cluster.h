@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/base/indexed_map.h"
 #include "broker/client/client_config.h"
 #include "broker/rpc/connection.h"
 #include "broker/wire/messages/metadata.h"
@@ -58,6 +59,11 @@ class Cluster {
     for (const auto& node : nodes)
       brokers_[node.node_id] = Endpoint{node.host, static_cast<uint16_t>(node.port)};
   }
+  // known_leader() returns the same for a topic until this time, unless changes() rises.
+  Instant fresh_until(const std::string& topic) const {
+    return topics_.at(topic).learned_at + config_.metadata_max_age;
+  }
+  uint64_t changes() const { return changes_; }
   // Marks the topic's leaders as outdated, so that the next lookup asks a broker.
   void invalidate(const std::string& topic);
 
@@ -103,8 +109,10 @@ class Cluster {
 
   Env& env_;
   const ConnectionConfig& config_;
-  std::map<int32_t, Endpoint> brokers_;
-  std::map<std::string, Topic> topics_;
+  IndexedMap<int32_t, Endpoint> brokers_;
+  IndexedMap<std::string, Topic> topics_;
+  uint64_t changes_ = 0;
+  mutable IndexedMap<int32_t, size_t> places_;  // where the connection to a broker was last found
   size_t next_candidate_ = 0;
   size_t last_asked_ = 0;                            // round robin over connections_
   std::map<std::string, ConnectAttempts> attempts_;  // by endpoint; references must stay valid

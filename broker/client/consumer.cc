@@ -43,6 +43,7 @@ GroupMember Consumer::member() const {
 }
 
 void Consumer::go_back() {
+  routes_ = {};
   for (auto& [id, assigned] : assigned_) {
     drop_fetched(id, assigned);
     assigned.course = ++courses_;
@@ -52,7 +53,8 @@ void Consumer::go_back() {
 }
 
 void Consumer::assign(std::vector<TopicPartition> partitions) {
-  std::map<TopicPartition, Assigned> kept;
+  routes_ = {};
+  IndexedMap<TopicPartition, Assigned> kept;
   for (TopicPartition& partition : partitions) {
     const auto old = assigned_.find(partition);
     kept[partition] = old == assigned_.end() ? Assigned{.term = ++terms_, .course = ++courses_}
@@ -67,8 +69,9 @@ void Consumer::subscribe(std::vector<std::string> topics) {
 }
 
 void Consumer::take_over(std::vector<TopicPartition> partitions) {
+  const std::set<TopicPartition> kept(partitions.begin(), partitions.end());
   for (auto& [id, assigned] : assigned_) {
-    if (std::ranges::find(partitions, id) != partitions.end()) continue;
+    if (kept.contains(id)) continue;
     drop_fetched(id, assigned);
     if (!config_.safety.forget_offsets_given_up && assigned.position)
       given_up_.insert({id, {*assigned.position, assigned.position_epoch}});
@@ -93,7 +96,9 @@ std::map<TopicPartition, uint64_t> Consumer::terms() const {
 GroupPositions Consumer::consumed() const {
   GroupPositions positions;
   for (const auto& [id, assigned] : assigned_) {
-    if (assigned.position) positions[id] = {*assigned.position, assigned.position_epoch};
+    if (assigned.position)
+      positions.emplace_hint(positions.end(), id,
+                             GroupPosition{*assigned.position, assigned.position_epoch});
     const auto old = given_up_.find(id);
     if (old != given_up_.end()) positions[id] = old->second;
   }

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 #include "broker/client/client_config.h"
 #include "broker/client/cluster.h"
 #include "broker/client/membership.h"
@@ -145,6 +146,13 @@ class Consumer final : private GroupReader {
     std::map<TopicPartition, uint64_t> gave;  // the latest answer with records of it
     uint64_t answers = 0;
   };
+  using Entry = const std::pair<const TopicPartition, Assigned>*;
+  // The partitions of each leader, as long as all have a position and a leader and none backs off.
+  struct Routes {
+    std::vector<std::pair<int32_t, std::vector<Entry>>> by_leader;  // sorted
+    uint64_t changes = 0;                                           // of the cluster
+    Instant until{};
+  };
   class Polling;  // while poll() runs
 
   void hold_back() override { is_held_back_ = true; }
@@ -167,6 +175,9 @@ class Consumer final : private GroupReader {
   // Sends requests to all brokers that have none. Returns the time of the next call, unless
   // something happens earlier.
   Instant ask_brokers();
+  // Returns the partitions that may need a request, unless their leader is one of `busy` (sorted).
+  std::vector<Entry> candidates(const std::vector<int32_t>& busy, Instant now);
+  Routes find_routes(Instant now) const;
   Asked next_question(const TopicPartition& id, const Assigned& assigned) const;
   Asked question_to(const PartitionLeader& leader, const Assigned& assigned) const;
   void add_to_fetches(const std::vector<TopicPartition>& ids, std::vector<Asked>& parts) const;
@@ -197,12 +208,13 @@ class Consumer final : private GroupReader {
   const uint64_t number_;
   Cluster cluster_;
   wire::Codecs codecs_;
-  std::map<TopicPartition, Assigned> assigned_;
+  IndexedMap<TopicPartition, Assigned> assigned_;
   uint64_t terms_ = 0;
   uint64_t courses_ = 0;
-  std::deque<TopicPartition> in_line_;   // partitions whose answer has arrived, in order of arrival
-  std::map<int32_t, Session> sessions_;  // by leader
-  std::set<int32_t> asked_;              // brokers that have yet to answer
+  std::deque<TopicPartition> in_line_;  // partitions whose answer has arrived, in order of arrival
+  IndexedMap<int32_t, Session> sessions_;  // by leader
+  std::vector<int32_t> asked_;             // brokers that have yet to answer, sorted
+  Routes routes_;
   Instant lookup_due_ = Instant::far_future();  // a lookup of leaders that takes longer is slow
   GroupPositions given_up_;       // used only without the rule forget_offsets_given_up
   bool is_held_back_ = false;     // the assigned partitions are about to be revoked

@@ -14,30 +14,70 @@ namespace {
 
 using wire::KafkaError;
 
-constexpr int kFetchVersionCap = 12;    // from 13 on, topics are identified by id
-constexpr size_t kNamedEachTime = 100;  // for so few partitions a session is not worth it
+constexpr int kFetchVersionCap = 12;   // from 13 on, topics are identified by id
+constexpr size_t kNamedEachTime = 24;  // for so small an assignment, sessions are not worth it
 
 // Pseudo broker ids for questions that come before a request to the leader.
 constexpr int32_t kAnyBroker = -1;  // asks which broker leads the partition
 constexpr int32_t kItsGroup = -2;   // where to start reading
 
+void add_sorted(std::vector<int32_t>& brokers, int32_t broker) {
+  const auto at = std::ranges::lower_bound(brokers, broker);
+  if (at == brokers.end() || *at != broker) brokers.insert(at, broker);
+}
+
 }  // namespace
+
+Consumer::Routes Consumer::find_routes(Instant now) const {
+  Routes routes{.changes = cluster_.changes(), .until = Instant::far_future()};
+  for (const auto& [id, assigned] : assigned_)
+    if (!assigned.position || assigned.not_before > now ||
+        (assigned.nearest >= 0 && now < assigned.nearest_until) ||
+        cluster_.known_leader(id.topic, id.partition) == nullptr)
+      return {};
+  std::map<int32_t, std::vector<Entry>> by_leader;
+  for (const auto& entry : assigned_) {
+    const TopicPartition& id = entry.first;
+    by_leader[cluster_.last_known_leader(id.topic, id.partition)->broker_id].push_back(&entry);
+    routes.until = std::min(routes.until, cluster_.fresh_until(id.topic));
+  }
+  for (auto& [leader, entries] : by_leader)
+    routes.by_leader.emplace_back(leader, std::move(entries));
+  return routes;
+}
+
+std::vector<Consumer::Entry> Consumer::candidates(const std::vector<int32_t>& busy, Instant now) {
+  if (now >= routes_.until || routes_.changes != cluster_.changes()) routes_ = find_routes(now);
+  std::vector<Entry> found;
+  if (routes_.by_leader.empty())
+    for (const auto& entry : assigned_) found.push_back(&entry);
+  auto next = busy.begin();
+  for (const auto& [leader, entries] : routes_.by_leader) {
+    while (next != busy.end() && *next < leader) ++next;
+    if (next == busy.end() || *next != leader)
+      found.insert(found.end(), entries.begin(), entries.end());
+  }
+  return found;
+}
 
 Instant Consumer::ask_brokers() {
   Instant next = Instant::far_future();
   if (is_held_back_) return next;
-  std::set<int32_t> not_now = asked_;
+  std::vector<int32_t> not_now = asked_;
   // As in Kafka 4.1, a leader gets no request while records from it wait here: partitions that come
   // and go from request to request would end its fetch session (KAFKA-17182).
   for (const TopicPartition& id : in_line_) {
     const auto found = assigned_.find(id);
     if (found != assigned_.end() && found->second.fetched && !found->second.is_paused)
-      not_now.insert(found->second.fetched->asked.leader);
+      add_sorted(not_now, found->second.fetched->asked.leader);
   }
   std::vector<Asked> parts;
   std::vector<TopicPartition> looked_up;  // although they have not failed
   const Instant now = env_.clock.now();
-  for (const auto& [id, assigned] : assigned_) {
+  const std::vector<Entry> entries = candidates(not_now, now);
+  parts.reserve(routes_.by_leader.empty() ? 0 : entries.size());
+  for (const Entry entry : entries) {
+    const auto& [id, assigned] = *entry;
     if (assigned.fetched || (assigned.is_paused && assigned.position)) continue;
     if (assigned.not_before > now) {
       next = std::min(next, assigned.not_before);
@@ -45,7 +85,7 @@ Instant Consumer::ask_brokers() {
     }
     Asked part = next_question(id, assigned);
     if (part.leader == kAnyBroker && assigned.failures == 0) looked_up.push_back(id);
-    if (not_now.contains(part.leader)) continue;
+    if (std::ranges::binary_search(not_now, part.leader)) continue;
     part.id = id;
     parts.push_back(std::move(part));
   }
@@ -54,10 +94,11 @@ Instant Consumer::ask_brokers() {
   for (std::span<Asked> rest(parts); !rest.empty();) {
     const std::span<Asked> of_one = first_leader_of(rest);
     rest = rest.subspan(of_one.size());
-    asked_.insert(of_one.front().leader);
+    add_sorted(asked_, of_one.front().leader);
     if (of_one.front().leader == kAnyBroker)
       lookup_due_ = now + config_.connection.retry_backoff_max;
-    std::vector<Asked> question(of_one.begin(), of_one.end());
+    std::vector<Asked> question(std::make_move_iterator(of_one.begin()),
+                                std::make_move_iterator(of_one.end()));
     if (std::ranges::any_of(question, &Asked::is_in_doubt))
       std::erase_if(question, [](const Asked& part) { return !part.is_in_doubt; });
     scope_.spawn(ask(std::move(question)));
@@ -125,7 +166,7 @@ Task<void> Consumer::ask(std::vector<Asked> parts) {
     answered = co_await settle_positions(all);
   else
     answered = co_await fetch_from(all);
-  asked_.erase(whom);
+  std::erase(asked_, whom);
   if (whom == kAnyBroker) lookup_due_ = Instant::far_future();
   if (!answered && whom >= 0)
     for (const Asked& part : parts) cluster_.invalidate(part.id.topic);
@@ -151,6 +192,7 @@ void Consumer::on_failure(std::span<const Asked> parts, const Error& error) {
     if (Assigned* const assigned = still_wanted(part))
       failures = std::max(failures, ++assigned->failures);
   if (failures == 0) return;
+  routes_ = {};
   const Instant until = env_.clock.now() + cluster_.backoff(failures);
   for (const Asked& part : parts)
     if (Assigned* const assigned = still_wanted(part)) {
@@ -235,7 +277,7 @@ void Consumer::name_partitions(std::span<Asked> parts, Session& session,
     session.epoch = 0;
     session.known.resize(parts.size());
   }
-  const bool has_session = parts.size() > kNamedEachTime || session.id != 0;
+  const bool has_session = assigned_.size() > kNamedEachTime || session.id != 0;
   request.session_id = session.id;
   request.session_epoch = has_session ? session.epoch : -1;
   // Without a session, the partitions that returned records last go last, as a broker orders them
@@ -271,6 +313,7 @@ void Consumer::name_partitions(std::span<Asked> parts, Session& session,
 
 bool Consumer::is_referral(const Asked& part, const Answer& answer, Assigned& assigned) {
   if (answer.preferred_read_replica >= 0) {
+    routes_ = {};
     assigned.nearest = answer.preferred_read_replica;
     assigned.nearest_until = env_.clock.now() + config_.connection.metadata_max_age;
     return true;

@@ -209,6 +209,7 @@ Result<void> Consumer::on_epoch_end(const Asked& part, LeaderEpoch epoch, Offset
   if (config_.auto_offset_reset == OffsetReset::kNone)
     return fail(ErrorCode::kOutOfRange, part.id.to_string() + ": the log was truncated");
   if (is_unknown) {
+    routes_ = {};
     assigned->position.reset();  // settle_positions() finds a new one
     return {};
   }

@@ -97,6 +97,7 @@ Result<void> Consumer::open(Assigned& assigned) {
   if (error == KafkaError::kOffsetOutOfRange) {
     if (config_.auto_offset_reset == OffsetReset::kNone)
       return fail(ErrorCode::kOutOfRange, id.to_string());
+    routes_ = {};
     assigned.position.reset();  // the next request finds a new one
     return {};
   }

@@ -161,10 +161,19 @@ Result<epochs::LeaderEpochCache> parse_epochs(std::string_view text) {
   return cache;
 }
 
+void append_checkpoint_line(const TopicPartition& partition, Offset offset, std::string& text) {
+  text += partition.topic;
+  for (const int64_t number : {int64_t{partition.partition}, offset}) {
+    const fmt::format_int digits(number);
+    text += ' ';
+    text.append(digits.data(), digits.size());
+  }
+  text += '\n';
+}
+
 std::string format_offset_checkpoint(const OffsetCheckpoint& offsets) {
   std::string text = fmt::format("0\n{}\n", offsets.size());
-  for (const auto& [partition, offset] : offsets)
-    text += fmt::format("{} {} {}\n", partition.topic, partition.partition, offset);
+  for (const auto& [partition, offset] : offsets) append_checkpoint_line(partition, offset, text);
   return text;
 }
 

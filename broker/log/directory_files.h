@@ -44,6 +44,7 @@ Result<epochs::LeaderEpochCache> parse_epochs(std::string_view text);
 using OffsetCheckpoint = std::map<TopicPartition, Offset>;
 
 std::string format_offset_checkpoint(const OffsetCheckpoint& offsets);
+void append_checkpoint_line(const TopicPartition& partition, Offset offset, std::string& text);
 Result<OffsetCheckpoint> parse_offset_checkpoint(std::string_view text);
 
 }  // namespace faultline::log

@@ -47,6 +47,18 @@ bool is_of_one_partition(ErrorCode code) {
   return code == ErrorCode::kUnsupported || code == ErrorCode::kCorrupt;
 }
 
+// Returns a checkpoint with the offsets of all logs, and `others`.
+std::string checkpoint_of(OffsetCheckpoint others, const auto& logs, const auto& offset_of) {
+  if (!others.empty()) {
+    for (const auto& [partition, log] : logs) others[partition] = offset_of(*log);
+    return format_offset_checkpoint(others);
+  }
+  std::string text = "0\n" + std::to_string(logs.size()) + "\n";
+  for (const auto& [partition, log] : logs)
+    append_checkpoint_line(partition, offset_of(*log), text);
+  return text;
+}
+
 Offset offset_in(const OffsetCheckpoint& offsets, const TopicPartition& partition) {
   const auto found = offsets.find(partition);
   return found == offsets.end() ? Offset{0} : found->second;
@@ -442,6 +454,7 @@ Task<Result<void>> LogManager::write_file(std::string name, std::string text) {
 
 OffsetCheckpoint LogManager::of_untouched(const OffsetCheckpoint& offsets) const {
   OffsetCheckpoint kept;
+  if (refused_.empty() && unloaded_.empty()) return kept;
   for (const auto& [partition, offset] : offsets)
     if (refused_.contains(partition) || unloaded_.contains(partition)) kept[partition] = offset;
   return kept;
@@ -449,13 +462,10 @@ OffsetCheckpoint LogManager::of_untouched(const OffsetCheckpoint& offsets) const
 
 Task<Result<void>> LogManager::write_recovery_points(std::optional<TopicPartition> lowered,
                                                      Offset offset) {
-  OffsetCheckpoint offsets = of_untouched(recovery_points_);
-  for (const auto& [partition, log] : logs_) {
-    Offset point = log->recovery_point();
-    if (lowered && *lowered == partition) point = std::min(point, offset);
-    offsets[partition] = point;
-  }
-  std::string text = format_offset_checkpoint(offsets);
+  std::string text = checkpoint_of(of_untouched(recovery_points_), logs_, [&](const Log& log) {
+    return lowered == log.partition() ? std::min(log.recovery_point(), offset)
+                                      : log.recovery_point();
+  });
   CO_TRY(co_await write_file(std::string(kRecoveryPointFile), std::move(text)));
   co_return Result<void>{};
 }
@@ -490,11 +500,17 @@ Task<Result<void>> LogManager::truncate_fully(TopicPartition partition, Offset o
 
 Task<Result<void>> LogManager::checkpoint_high_watermarks() {
   CO_TRY_ASSIGN(const Mutex::Guard turn, co_await checkpointing_.lock());
-  OffsetCheckpoint offsets = of_untouched(high_watermarks_);
-  for (const auto& [partition, log] : logs_) offsets[partition] = log->high_watermark();
-  std::string text = format_offset_checkpoint(offsets);
+  std::vector<std::pair<const Log*, Offset>> marks;
+  marks.reserve(logs_.size());
+  for (const auto& [partition, log] : logs_) marks.emplace_back(log.get(), log->high_watermark());
+  // The common case in a quiet cluster, which need not format the file.
+  if (!marks.empty() && gone_.empty() && marks == written_marks_) co_return Result<void>{};
+  written_marks_.clear();
+  std::string text = checkpoint_of(of_untouched(high_watermarks_), logs_,
+                                   [](const Log& log) { return log.high_watermark(); });
   const Result<void> written =
       co_await write_file(std::string(kHighWatermarkFile), std::move(text));
+  if (written) written_marks_ = std::move(marks);
   // Appends to open files still succeed then. As in Kafka, this checkpoint is the first to notice.
   if (!written && written.error().code == ErrorCode::kNotFound)
     co_return fail(ErrorCode::kIo,

@@ -166,7 +166,8 @@ class LogManager final : public LogCuts {
   std::map<TopicPartition, Error> refused_;
   std::set<std::string> left_alone_;
   std::map<TopicPartition, Offset> missing_;
-  InOrder<std::vector<std::unique_ptr<Log>>> removed_;  // suspended coroutines may use them
+  InOrder<std::vector<std::unique_ptr<Log>>> removed_;        // suspended coroutines may use them
+  std::vector<std::pair<const Log*, Offset>> written_marks_;  // the high watermarks in their file
 };
 
 }  // namespace faultline::log

@@ -46,12 +46,12 @@ Result<void> fold(MetadataImage& image, const wire::BrokerRegistrationChangeReco
 }
 
 Result<void> fold(MetadataImage& image, const wire::TopicRecord& record) {
-  if (!image.topic_names.emplace(record.topic_id, record.name).second)
+  if (!image.topic_names.try_emplace(record.topic_id, record.name).second)
     return fail(ErrorCode::kCorrupt, "the topic id already exists");
   TopicImage topic;
   topic.name = record.name;
   topic.id = record.topic_id;
-  if (!image.topics.emplace(record.name, std::move(topic)).second)
+  if (!image.topics.try_emplace(record.name, std::move(topic)).second)
     return fail(ErrorCode::kCorrupt, "topic " + record.name + " already exists");
   return {};
 }
@@ -68,7 +68,10 @@ Result<void> fold(MetadataImage& image, const wire::PartitionRecord& record) {
   TopicImage* topic = find_topic(image, record.topic_id);
   if (topic == nullptr)
     return fail(ErrorCode::kCorrupt, "the partition belongs to an unknown topic");
-  PartitionImage& partition = topic->partitions[record.partition_id];
+  const auto [entry, is_new] = topic->partitions.try_emplace(record.partition_id);
+  PartitionImage& partition = entry->second;
+  topic->revision += (is_new ? int64_t{1} : 0) + record.partition_epoch -
+                     partition.partition_epoch + record.leader_epoch - partition.leader_epoch;
   partition.replicas = record.replicas;
   partition.isr = record.isr;
   partition.directories = record.directories;
@@ -104,8 +107,10 @@ Result<void> fold(MetadataImage& image, const wire::PartitionChangeRecord& recor
   if (record.leader != -2) {
     partition.leader = record.leader;
     ++partition.leader_epoch;
+    ++topic->revision;
   }
   ++partition.partition_epoch;
+  ++topic->revision;
   if (record.leader_recovery_state >= 0)
     partition.leader_recovery_state = record.leader_recovery_state;
   return {};
@@ -132,6 +137,7 @@ Result<void> fold(MetadataImage& image, const wire::ClearElrRecord& record) {
         continue;
       partition.eligible_leader_replicas.clear();
       partition.last_known_eligible.clear();
+      ++topic.revision;
       ++partition.partition_epoch;
     }
   }

@@ -14,6 +14,7 @@
 
 #include "broker/access/acl_table.h"
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 #include "broker/base/result.h"
 #include "broker/metadata/records.h"
 #include "broker/sasl/scram.h"
@@ -46,9 +47,15 @@ struct PartitionImage {
 struct TopicImage {
   std::string name;
   Uuid id;
-  std::map<int32_t, PartitionImage> partitions;
+  IndexedMap<int32_t, PartitionImage> partitions;
 
-  bool operator==(const TopicImage&) const = default;
+  // Rises with each change of a partition. It depends on the contents only, so it survives
+  // snapshots.
+  int64_t revision = 0;
+
+  bool operator==(const TopicImage& other) const {
+    return name == other.name && id == other.id && partitions == other.partitions;
+  }
 };
 
 struct BrokerImage {
@@ -87,8 +94,8 @@ using QuotaEntity = std::map<std::string, std::optional<std::string>, std::less<
 using QuotaMap = std::map<std::string, double, std::less<>>;
 
 struct MetadataImage {
-  std::map<std::string, TopicImage, std::less<>> topics;
-  std::map<Uuid, std::string> topic_names;  // from ids to names; the same topics as above
+  IndexedMap<std::string, TopicImage> topics;
+  IndexedMap<Uuid, std::string> topic_names;  // from ids to names; the same topics as above
   std::map<int32_t, BrokerImage> brokers;
   std::map<ConfigResource, ConfigMap> configs;  // no entry is empty
   std::map<std::string, int16_t, std::less<>> features;

@@ -106,7 +106,7 @@ void ReplicaSet::sort_in(Partition& partition) {
 }
 
 Partition* ReplicaSet::find(std::string_view topic, int32_t index) {
-  const auto found = partitions_.find({std::string(topic), index});
+  const auto found = partitions_.find(PartitionName{topic, index});
   return found != partitions_.end() && found->second.is_usable() ? &found->second : nullptr;
 }
 
@@ -320,6 +320,7 @@ Offset ReplicaSet::low_watermark(const Partition& partition) const {
 
 void ReplicaSet::step(Partition& partition, const LeaderInput& input) {
   if (!partition.leads) return;  // another broker has become the leader
+  if (!partition.log->producers().open_transactions.empty()) ++openings_;
   const int32_t partition_epoch = partition.leader.partition_epoch;
   const LeaderOutputs outputs =
       replication::step(partition.leader, config_.rules, partition.view(config_.rules), input);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/base/indexed_map.h"
 #include "broker/env/env.h"
 #include "broker/env/scope.h"
 #include "broker/env/shared_alarm.h"
@@ -81,7 +82,7 @@ class ReplicaSet {
   using Key = FetchSession::Key;
   // Returns the partitions that follow this leader. The reference is valid until the next assign()
   // or remove().
-  const std::map<Key, Partition*>& following(int32_t leader) { return by_leader_[leader].all; }
+  const IndexedMap<Key, Partition*>& following(int32_t leader) { return by_leader_[leader].all; }
   // Returns the partitions that have started or stopped following this leader, or that have a new
   // epoch, since the last call.
   std::set<Key> take_moved(int32_t leader) { return std::exchange(by_leader_[leader].moved, {}); }
@@ -122,6 +123,9 @@ class ReplicaSet {
     int64_t expanded = 0;
   };
   const IsrChanges& isr_changes() const { return isr_changes_; }
+  // Counts the moments at which a partition that this broker leads may have got an open
+  // transaction.
+  uint64_t openings() const { return openings_; }
   Traffic& traffic() { return traffic_; }
   const Traffic& traffic() const { return traffic_; }
 
@@ -151,14 +155,15 @@ class ReplicaSet {
   ByteRate fetched_;
   Traffic traffic_;  // declared before the partitions, which refer to it
   IsrChanges isr_changes_;
-  std::map<TopicPartition, Partition> partitions_;
+  uint64_t openings_ = 0;
+  IndexedMap<TopicPartition, Partition> partitions_;
   PartitionListener* listener_ = nullptr;
   struct Following {
-    std::map<Key, Partition*> all;
+    IndexedMap<Key, Partition*> all;
     std::set<Key> moved;
   };
-  std::map<int32_t, Following> by_leader_;  // by the leader that they follow
-  std::map<int32_t, Instant> heard_;        // last fetch of each follower
+  IndexedMap<int32_t, Following> by_leader_;  // by the leader that they follow
+  IndexedMap<int32_t, Instant> heard_;        // last fetch of each follower
   SharedAlarm changed_;
   IsrProposals proposals_;
   Scope scope_;  // last, because its tasks use the other members

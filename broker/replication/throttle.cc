@@ -36,7 +36,7 @@ bool ByteRate::is_exceeded(Instant now) const {
 }
 
 bool is_on_list(std::string_view list, int32_t partition, int32_t broker) {
-  if (list == "*") return true;
+  if (list.empty() || list == "*") return !list.empty();
   const std::string wanted = fmt::format("{}:{}", partition, broker);
   while (!list.empty()) {
     const size_t comma = std::min(list.find(','), list.size());

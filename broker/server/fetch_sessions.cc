@@ -78,7 +78,7 @@ Offset watermark_told_by(const FetchSessionCache::Answer& answer) {
 
 }  // namespace
 
-FetchSessionCache::Key FetchSessionCache::key_of(const FetchTarget& target) {
+FetchSessionCache::KeyView FetchSessionCache::key_of(const FetchTarget& target) {
   return {target.topic_id, target.topic, target.partition.partition};
 }
 
@@ -127,9 +127,12 @@ FetchPlan FetchSessionCache::begin(const FetchRequest& request, bool has_ids, In
     plan.error = KafkaError::kFetchSessionIdNotFound;
     return plan;
   }
-  unrank(session);
-  session.used = now;
-  rank(session, now);
+  const Instant old_after = session.created + limits_.stale;
+  const bool has_aged = std::exchange(session.used, now) <= old_after && now > old_after;
+  if (has_aged || session.ranked_size != session.index.size()) {
+    unrank(session);
+    rank(session, now);
+  }
   session.epoch = next_epoch(session.epoch);
   plan.kind = FetchPlan::Kind::kIncremental;
   for (const Cached& cached : session.partitions) plan.targets.push_back(cached.target);
@@ -155,7 +158,7 @@ void FetchSessionCache::put(Session& session, const FetchTarget& target) {
     return;
   }
   session.partitions.push_back({target});
-  session.index.emplace(key_of(target), std::prev(session.partitions.end()));
+  session.index.try_emplace(key_of(target), std::prev(session.partitions.end()));
   session.bytes += bytes_of(target);
   bytes_ += bytes_of(target);
 }
@@ -167,6 +170,7 @@ void FetchSessionCache::forget(Session& session, const Key& key) {
   const size_t bytes = bytes_of(found->second->target);
   session.bytes -= bytes;
   bytes_ -= bytes;
+  release(*found->second);
   session.partitions.erase(found->second);
   session.index.erase(found);
 }
@@ -219,12 +223,18 @@ FetchSessionCache::Outcome FetchSessionCache::finish(const FetchPlan& plan,
 void FetchSessionCache::mark_idle(Session& session, const FetchPlan& plan) {
   for (size_t i = 0; i < plan.may_rest.size(); ++i) {
     if (!plan.may_rest[i]) continue;
-    const Key key = key_of(plan.targets[i]);
+    const KeyView key = key_of(plan.targets[i]);
     const auto found = session.index.find(key);
     if (found == session.index.end() || found->second->is_resting) continue;
     found->second->is_resting = true;
     session.resting.splice(session.resting.end(), session.partitions, found->second);
-    resting_[key].push_back(session.id);
+    std::vector<int32_t>*& ids = found->second->rests_with;
+    if (ids == nullptr) {
+      Resting& resting = resting_[key];
+      ++resting.users;
+      ids = &resting.sessions;
+    }
+    ids->push_back(session.id);
   }
 }
 
@@ -232,18 +242,22 @@ void FetchSessionCache::wake(Session& session, std::list<Cached>::iterator cache
   if (!cached->is_resting) return;
   cached->is_resting = false;
   session.partitions.splice(session.partitions.end(), session.resting, cached);
-  const auto found = resting_.find(key_of(cached->target));
-  std::erase(found->second, session.id);
-  if (found->second.empty()) resting_.erase(found);
+  std::erase(*cached->rests_with, session.id);
 }
 
-void FetchSessionCache::wake_everywhere(const Key& key) {
+void FetchSessionCache::release(const Cached& cached) {
+  if (cached.rests_with == nullptr) return;
+  const auto found = resting_.find(key_of(cached.target));
+  if (--found->second.users == 0) resting_.erase(found);
+}
+
+void FetchSessionCache::wake_everywhere(const KeyView& key) {
   const auto found = resting_.find(key);
   if (found == resting_.end()) return;
-  const std::vector<int32_t> ids = found->second;
+  const std::vector<int32_t> ids = found->second.sessions;
   for (const int32_t id : ids) {
     Session& session = sessions_.at(id);
-    wake(session, session.index.at(key));
+    wake(session, session.index.find(key)->second);
     if (session.waiter != nullptr) session.waiter->notify();
   }
 }
@@ -315,6 +329,11 @@ bool FetchSessionCache::make_room(const FetchPlan& plan, size_t bytes, Instant n
 // replace any consumer's session.
 bool FetchSessionCache::evict_one(bool is_follower, size_t size, Instant now) {
   if (by_use_.empty()) return false;
+  for (Session* oldest = &sessions_.at(by_use_.begin()->second); oldest->ranked != oldest->used;
+       oldest = &sessions_.at(by_use_.begin()->second)) {
+    unrank(*oldest);
+    rank(*oldest, oldest->used);
+  }
   const auto [used, id] = *by_use_.begin();
   if (now - used > limits_.stale) {
     remove(id);
@@ -328,14 +347,15 @@ bool FetchSessionCache::evict_one(bool is_follower, size_t size, Instant now) {
 
 void FetchSessionCache::rank(Session& session, Instant now) {
   session.ranked_size = session.index.size();
-  by_use_.emplace(session.used, session.id);
+  session.ranked = session.used;
+  by_use_.emplace(session.ranked, session.id);
   const bool is_old = now - session.created > limits_.stale;
   if (is_old || !session.is_follower) evictable_by_followers_.insert(rank_of(session));
   if (is_old) evictable_by_all_.insert(rank_of(session));
 }
 
 void FetchSessionCache::unrank(const Session& session) {
-  by_use_.erase({session.used, session.id});
+  by_use_.erase({session.ranked, session.id});
   evictable_by_followers_.erase(rank_of(session));
   evictable_by_all_.erase(rank_of(session));
 }
@@ -347,6 +367,7 @@ void FetchSessionCache::remove(int32_t id) {
   unrank(session);
   bytes_ -= session.bytes;
   while (!session.resting.empty()) wake(session, session.resting.begin());
+  for (const Cached& cached : session.partitions) release(cached);
   sessions_.erase(found);
 }
 

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 #include "broker/base/time.h"
 #include "broker/replication/partition.h"
 #include "broker/wire/messages/fetch.h"
@@ -96,11 +97,17 @@ class FetchSessionCache final : public replication::PartitionListener {
 
  private:
   using Key = std::tuple<Uuid, std::string, int32_t>;
+  using KeyView = std::tuple<const Uuid&, const std::string&, int32_t>;
+  struct Resting {
+    std::vector<int32_t> sessions;  // in which the partition rests
+    size_t users = 0;               // those in which it has ever rested
+  };
   struct Cached {
     FetchTarget target;
     int64_t high_watermark = -1;
     int64_t log_start_offset = -1;
     bool is_resting = false;
+    std::vector<int32_t>* rests_with = nullptr;  // Resting::sessions
   };
   struct Session {
     int32_t id = 0;
@@ -109,23 +116,25 @@ class FetchSessionCache final : public replication::PartitionListener {
     bool is_follower = false;
     Instant created;
     Instant used;
+    Instant ranked;          // its time in by_use_, which evict_one() brings up to date
     size_t ranked_size = 0;  // the size by which it is ranked in evictable_by_...
     size_t bytes = 0;
     std::list<Cached> partitions;  // to be read; a partition that had records moves to the end
     std::list<Cached> resting;
-    std::map<Key, std::list<Cached>::iterator> index;  // of both lists
+    IndexedMap<Key, std::list<Cached>::iterator> index;  // of both lists
     replication::PartitionWaiter* waiter = nullptr;
   };
   // The order of eviction: consumers before followers, small sessions before large ones.
   using Rank = std::tuple<bool, size_t, int32_t>;
 
-  static Key key_of(const FetchTarget& target);
+  static KeyView key_of(const FetchTarget& target);
   static Rank rank_of(const Session& session);
   void put(Session& session, const FetchTarget& target);
   void forget(Session& session, const Key& key);
   void mark_idle(Session& session, const FetchPlan& plan);
   void wake(Session& session, std::list<Cached>::iterator cached);
-  void wake_everywhere(const Key& key);
+  void release(const Cached& cached);
+  void wake_everywhere(const KeyView& key);
   void update(Session& session, const wire::FetchRequest& request,
               const std::vector<FetchTarget>& targets);
   int32_t open(const FetchPlan& plan, const std::vector<Answer>& answers, uint64_t chance,
@@ -137,8 +146,8 @@ class FetchSessionCache final : public replication::PartitionListener {
 
   const Limits limits_;
   size_t bytes_ = 0;
-  std::map<int32_t, Session> sessions_;
-  std::map<Key, std::vector<int32_t>> resting_;  // ids of the sessions in which it rests
+  IndexedMap<int32_t, Session> sessions_;
+  IndexedMap<Key, Resting> resting_;
   std::set<std::pair<Instant, int32_t>> by_use_;
   std::set<Rank> evictable_by_all_;  // not new; consumers never evict followers
   std::set<Rank> evictable_by_followers_;

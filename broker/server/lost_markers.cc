@@ -59,13 +59,16 @@ Transaction transaction_of(const wire::DescribeTransactionsResponse::Transaction
 
 }  // namespace
 
-std::vector<LostMarkers::Found> LostMarkers::find() const {
+std::vector<LostMarkers::Found> LostMarkers::find() {
+  if (broker_.replicas.openings() == all_closed_at_) return {};
+  all_closed_at_ = broker_.replicas.openings();
   const int64_t now_ms = broker_.env.clock.wall_now().to_ms();
   const int32_t timeout_ms_max = broker_.transactions.config().timeout_ms_max;
   std::vector<Found> found;
   for (const Partition* partition : broker_.replicas.all()) {
     const producer::ProducerState& producers = partition->log->producers();
     if (!partition->leads || producers.open_transactions.empty()) continue;
+    all_closed_at_.reset();
     for (const auto& [producer, entry] : producers.entries)
       if (may_be_lost(*partition, entry, now_ms, timeout_ms_max))
         found.push_back({{partition->id, {producer, entry.epoch}, entry.last_timestamp_ms},

@@ -31,7 +31,7 @@ class LostMarkers {
   };
   using Known = std::map<ProducerId, transactions::Transaction>;
 
-  std::vector<Found> find() const;
+  std::vector<Found> find();
   // Adds what the broker coordinates for these producers. Returns whether it coordinates all
   // partitions of __transaction_state in `partitions`.
   Task<bool> ask(int32_t coordinator, std::set<int32_t> partitions, std::vector<int64_t> producers,
@@ -43,6 +43,7 @@ class LostMarkers {
   // Producers that no coordinator knew the last time. A coordinator may just have moved to a broker
   // that did not list its transactions yet, so the answer must be the same twice.
   std::set<ProducerId> unknown_;
+  std::optional<uint64_t> all_closed_at_;  // ReplicaSet::openings() when no transaction was open
 };
 
 }  // namespace faultline::server

@@ -52,30 +52,6 @@ std::vector<typename Map::key_type> take_each(const Map& now, Map& mine) {
   return changed;
 }
 
-// The partitions that differ, by topic.
-using ChangedPartitions = std::map<std::string, std::set<int32_t>>;
-
-void take_topic(const metadata::TopicImage& now, metadata::TopicImage& mine,
-                ChangedPartitions& changed) {
-  const bool is_another = take(now.id, mine.id);
-  mine.name = now.name;
-  if (is_another) mine.partitions.clear();  // all are new, even if they look the same
-  const std::vector<int32_t> partitions = take_each(now.partitions, mine.partitions);
-  if (!partitions.empty()) changed[now.name].insert(partitions.begin(), partitions.end());
-}
-
-ChangedPartitions take_topics(const std::map<std::string, metadata::TopicImage, std::less<>>& now,
-                              std::map<std::string, metadata::TopicImage, std::less<>>& mine) {
-  ChangedPartitions changed;
-  std::erase_if(mine, [&](const auto& topic) {
-    const bool is_gone = !now.contains(topic.first);
-    if (is_gone) changed[topic.first];
-    return is_gone;
-  });
-  for (const auto& [name, topic] : now) take_topic(topic, mine[name], changed);
-  return changed;
-}
-
 Task<Result<void>> set_logs_aside(log::LogManager* logs, std::vector<TopicPartition> strays,
                                   Probe* probe) {
   for (const TopicPartition& id : strays) {
@@ -108,17 +84,45 @@ bool ImageChanges::concerns_settings_of(const std::string& topic) const {
   });
 }
 
-// An image is large, and every broker copies every image, so only the partitions that have changed
-// are copied.
+// Copies the partitions that concern this broker, and returns those that have changed. Coordinators
+// need to know all partitions of their topics.
+std::set<int32_t> PartitionHost::take_topic(const metadata::TopicImage& now,
+                                            metadata::TopicImage& mine) const {
+  const bool is_new = take(now.id, mine.id);
+  if (is_new) mine.partitions.clear();  // even if they look the same
+  mine.name = now.name;
+  mine.revision = now.revision;
+  const bool is_internal = metadata::is_internal_topic(now.name);
+  const bool may_be_hosted = is_new && topics_.contains(now.name);
+  std::set<int32_t> changed;
+  for (const auto& [index, partition] : now.partitions) {
+    const bool concerns_broker =
+        is_internal || mine.partitions.contains(index) ||
+        std::ranges::count(partition.replicas, parts_.config.node_id) > 0 ||
+        (may_be_hosted && (parts_.replicas.find(now.name, index) != nullptr ||
+                           offline_.contains({now.name, index})));
+    if (concerns_broker && take(partition, mine.partitions[index])) changed.insert(index);
+  }
+  return changed;
+}
+
 ImageChanges PartitionHost::take_image() {
   const metadata::MetadataImage& now = parts_.metadata.image();
   const int64_t epoch = parts_.replicas.broker_epoch();
   is_registered_ |= epoch >= 0 && parts_.metadata.applied_offset() > epoch;
   ImageChanges changes;
-  changes.partitions = take_topics(now.topics, image_.topics);
+  image_.topics.erase_if([&](const auto& topic) {
+    const bool is_gone = !now.topics.contains(topic.first);
+    if (is_gone) changes.partitions[topic.first];
+    return is_gone;
+  });
+  for (const auto& [name, topic] : now.topics) {
+    metadata::TopicImage& mine = image_.topics[name];
+    if (mine.id != topic.id || mine.revision != topic.revision)
+      changes.partitions[name] = take_topic(topic, mine);
+  }
   changes.configs = take_each(now.configs, image_.configs);
   changes.is_any = !changes.partitions.empty() || !changes.configs.empty();
-  changes.is_any |= take(now.topic_names, image_.topic_names);
   changes.has_brokers = take(now.brokers, image_.brokers);
   changes.is_any |= changes.has_brokers;
   changes.is_any |= take(now.features, image_.features);
@@ -417,7 +421,9 @@ Task<Result<void>> PartitionHost::finish_moves() {
       const metadata::TopicImage* topic = image_.find_topic(id.topic);
       const Uuid target = parts_.moves.target_of(id);
       const replication::Partition* const replica = parts_.replicas.find(id.topic, id.partition);
-      if (topic == nullptr || replica == nullptr || target.is_zero()) continue;
+      if (topic == nullptr || replica == nullptr || target.is_zero() ||
+          !topic->partitions.contains(id.partition))
+        continue;
       const metadata::PartitionImage& known = topic->partitions.at(id.partition);
       if (is_changing_isr(*replica, known)) {
         postponed.insert(id);

@@ -84,6 +84,7 @@ class PartitionHost {
   Task<void> run();
   // Updates `image_` to the latest metadata and returns the differences.
   ImageChanges take_image();
+  std::set<int32_t> take_topic(const metadata::TopicImage& now, metadata::TopicImage& mine) const;
   void follow_settings(const StaticConfigs& in_force);
   void look_again_soon();
   bool is_replica(const metadata::TopicImage& topic, int32_t index) const;
@@ -108,7 +109,7 @@ class PartitionHost {
   Task<Result<void>> unhost(std::string name);
 
   const Parts parts_;
-  metadata::MetadataImage image_;  // the last one that was applied
+  metadata::MetadataImage image_;  // as last applied, without the partitions of other brokers
   std::map<std::string, HostedTopic, std::less<>> topics_;
   // Partitions that are not hosted yet. Creating a log is slow, and the other partitions that this
   // broker leads must not wait for it.

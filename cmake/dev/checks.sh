@@ -147,7 +147,7 @@ run_determinism() {
 
 run_bench() {
   install
-  compile dev --target benches
+  compile dev --target benches faultline
   local bench
   for bench in build/bin/*_bench; do
     if [[ $# -eq 0 || " $* " == *" $(basename "$bench" _bench) "* ]]; then
@@ -155,4 +155,6 @@ run_bench() {
       "$bench"
     fi
   done
+  if [[ $# -eq 0 || " $* " == *" scale "* ]]; then python3 -B tests/bench/scale_bench.py build/bin/faultline; fi
+  if [[ " $* " == *" goal "* ]]; then python3 -B tests/bench/scale_bench.py build/bin/faultline goal; fi
 }

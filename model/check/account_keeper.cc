@@ -20,8 +20,8 @@ AccountKeeper::AccountKeeper(const std::vector<AccountedClient>& clients) {
     Client& client = clients_.emplace_back();
     client.account.name = each.name;
     client.account.type = each.type;
-    topics_.push_back(each.topics);
     if (!reads(each.type)) continue;
+    for (const std::string& topic : each.topics) consumers_[topic].push_back(by_node_[each.node]);
     client.group = group_count_;
     if (!each.group.empty()) client.group = groups_.emplace(each.group, group_count_).first->second;
     group_count_ += client.group == group_count_ ? 1 : 0;
@@ -43,12 +43,13 @@ void AccountKeeper::Wait::end(int64_t now_ns) {
 
 void AccountKeeper::stop(Client& client, int64_t now_ns) {
   const auto number = static_cast<uint32_t>(&client - clients_.data());
-  for (Log& log : logs_) {
+  for (const size_t index : client.logs) {
+    Log& log = logs_[index];
     if (const auto writing = log.writing.find(number); writing != log.writing.end()) {
       Wait& wait = writing->second.wait;
       wait.end(std::exchange(writing->second.pending, 0) > 0 ? now_ns : wait.sign_ns);
     }
-    for (Progress& progress : log.progress)
+    for (auto& [group, progress] : log.progress)
       if (progress.reader == number) progress.wait.end(now_ns);
   }
   const bool still_waits = client.pending > 0 || reads(client.account.type);
@@ -74,7 +75,7 @@ void AccountKeeper::on(const Moment& moment, const history::ClientStopped&) {
 void AccountKeeper::on(const Moment& moment, const RecordSent& sent) {
   const PartitionHistory& log = sent.log;
   Log& known = log_of(log);
-  for (const uint32_t number : known.consumers) {
+  for (const uint32_t number : *known.consumers) {
     Client& consumer = clients_[number];
     const bool reads_now =
         consumer.account.type == ClientType::kConsumer || consumer.account.read > 0;
@@ -88,6 +89,7 @@ void AccountKeeper::on(const Moment& moment, const RecordSent& sent) {
   ++client->pending;
   client->wait.begin(moment.header.time_ns);
   Writing& writing = known.writing[static_cast<uint32_t>(client - clients_.data())];
+  if (writing.wait.sign_ns == 0) client->logs.insert(log.number());
   ++writing.pending;
   writing.wait.begin(moment.header.time_ns);
 }
@@ -137,6 +139,14 @@ void AccountKeeper::on(const Moment&, const InPartition<history::OldTimestamp>& 
 
 // --- consumers ---
 
+AccountKeeper::Progress& AccountKeeper::take_over(Client& client, const PartitionHistory& log) {
+  Progress& progress = log_of(log).progress[client.group];
+  const auto number = static_cast<uint32_t>(&client - clients_.data());
+  if (std::exchange(progress.reader, number) != number || progress.position < 0)
+    client.logs.insert(log.number());
+  return progress;
+}
+
 void AccountKeeper::on(const Moment& moment, const ReaderPolled& polled) {
   const PartitionHistory& log = polled.log;
   const ReaderHistory& reader = polled.reader;
@@ -148,13 +158,12 @@ void AccountKeeper::on(const Moment& moment, const ReaderPolled& polled) {
   const Offset from = reader.next < 0 ? first : std::min(reader.next, first);
   const Offset end = std::max(from, next_offset(event.records.back().offset));
   const auto number = static_cast<uint32_t>(client - clients_.data());
-  Progress& progress = log_of(log).progress[client->group];
+  Progress& progress = take_over(*client, log);
   ClientAccount& account = client->account;
   account.read += event.records.size();
   account.read_again +=
       std::min<uint64_t>(event.records.size(), progress.read.add(from, end, number));
   progress.position = end;
-  progress.reader = number;
   if (event.high_watermark > from)
     account.lag_max = std::max(account.lag_max, static_cast<uint64_t>(event.high_watermark - from));
   client->is_at_work = true;
@@ -170,7 +179,7 @@ void AccountKeeper::on(const Moment& moment,
   Client* client = client_of(moment.header.node);
   if (client == nullptr || !reads(client->account.type)) return;
   client->is_at_work = true;
-  Progress& progress = log_of(log).progress[client->group];
+  Progress& progress = take_over(*client, log);
   const int64_t now_ns = moment.header.time_ns;
   const int64_t began_ns = began(client->group, log, now_ns);
   if (progress.position < 0 && event.reason == "auto.offset.reset") {
@@ -182,7 +191,6 @@ void AccountKeeper::on(const Moment& moment,
   if (event.offset >= log.end_offset())
     progress.wait.since_ns = -1;  // earlier records are not meant for it
   progress.position = event.offset;
-  progress.reader = static_cast<uint32_t>(client - clients_.data());
 }
 
 void AccountKeeper::on(const Moment& moment, const InPartition<history::PassedOver>& in_partition) {
@@ -242,7 +250,7 @@ void AccountKeeper::on(const Moment& moment, const InPartition<history::LogStart
 void AccountKeeper::on(const Moment&, const TailRemoved& tail) {
   const auto& [log, removed] = tail;
   Log& known = log_of(log);
-  for (Progress& progress : known.progress) progress.read.cut(removed.from);
+  for (auto& [group, progress] : known.progress) progress.read.cut(removed.from);
   while (!known.cuts.empty() && known.cuts.back().second >= removed.from) known.cuts.pop_back();
   known.cuts.emplace_back(removed.incarnation, removed.from);
 }
@@ -251,7 +259,7 @@ void AccountKeeper::on(const Moment& moment, const PartitionDeleted& deleted) {
   const auto& [log, end] = deleted;
   Log& known = log_of(log);
   if (end == 0) known.made_ns = moment.header.time_ns;
-  for (Progress& progress : known.progress) {
+  for (auto& [group, progress] : known.progress) {
     progress.read.cut(end);
     progress.passed.cut(end);
     progress.position = std::min(progress.position, end);
@@ -338,7 +346,7 @@ void AccountKeeper::close_reading(const std::vector<const PartitionHistory*>& lo
   std::vector<bool> is_behind(clients.size());
   for (size_t number = 0; number < logs_.size(); ++number) {
     const Offset log_end = logs[number]->end_offset();
-    for (const Progress& progress : logs_[number].progress) {
+    for (const auto& [group, progress] : logs_[number].progress) {
       if (progress.position < 0) continue;
       Offset seen = 0;
       for (const ReadOffsets::Range& range : progress.read.ranges()) {
@@ -372,7 +380,7 @@ void AccountKeeper::close_waits(const std::vector<const PartitionHistory*>& logs
     };
     for (const auto& [client, writing] : logs_[number].writing)
       close(writing.wait, client, writing.pending > 0);
-    for (const Progress& progress : logs_[number].progress)
+    for (const auto& [group, progress] : logs_[number].progress)
       if (progress.position >= 0)
         close(progress.wait, progress.reader, progress.position < logs[number]->end_offset());
   }
@@ -420,14 +428,14 @@ void AccountKeeper::close_writing(const ClientHistory& history,
       account.sent_again_first = sent_again_.at(first->second);
   }
   // Goes back from the last send. By producer and partition: lowest offset of what was sent later.
-  std::map<std::pair<uint32_t, uint32_t>, Offset> later;
+  IndexedMap<std::pair<uint32_t, uint32_t>, Offset> later;
   for (const Send& send : std::views::reverse(history.sends())) {
     const auto number = by_node_.find(send.invoked.header.node);
     const Offset offset = send.placed_at;
     if (number == by_node_.end() || offset < 0) continue;
     const Log& log = logs_[send.log];
     if (log.was_cut(offset, send.placed_in) || send.invoked.header.time_ns < log.made_ns) continue;
-    Offset& first = later.emplace(std::pair(send.producer, send.log), offset).first->second;
+    Offset& first = later.try_emplace(std::pair(send.producer, send.log), offset).first->second;
     clients[number->second].account.out_of_order += offset > first ? 1 : 0;
     first = std::min(first, offset);
   }
@@ -443,12 +451,7 @@ AccountKeeper::Client* AccountKeeper::client_of(int32_t node) {
 AccountKeeper::Log& AccountKeeper::log_of(const PartitionHistory& log) {
   while (logs_.size() <= log.number()) logs_.emplace_back();
   Log& known = logs_[log.number()];
-  if (known.progress.size() == group_count_) return known;
-  known.progress.resize(group_count_);
-  for (uint32_t i = 0; i < clients_.size(); ++i)
-    if (reads(clients_[i].account.type) &&
-        std::ranges::find(topics_[i], log.name().topic) != topics_[i].end())
-      known.consumers.push_back(i);
+  if (known.consumers == nullptr) known.consumers = &consumers_[log.name().topic];
   return known;
 }
 

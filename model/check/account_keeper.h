@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "broker/base/indexed_map.h"
 #include "broker/history/programs.h"
 #include "model/check/account.h"
 #include "model/check/duration_counts.h"
@@ -67,6 +68,7 @@ class AccountKeeper {
     uint64_t pending = 0;  // unanswered sends
     uint64_t worked = 0;   // records, if its application takes time for them
     DurationCounts latency;
+    std::set<size_t> logs;  // those in which it may wait
   };
   // The progress of a group in one partition.
   struct Progress {
@@ -94,9 +96,9 @@ class AccountKeeper {
     // (incarnation that the cut ended, first offset removed), both ascending. A later cut replaces
     // those that removed less.
     std::vector<std::pair<uint32_t, Offset>> cuts;
-    std::vector<uint32_t> consumers;      // clients that read its topic
-    std::vector<Progress> progress;       // by group
-    std::map<uint32_t, Writing> writing;  // by client
+    const std::vector<uint32_t>* consumers = nullptr;  // clients that read its topic
+    std::map<uint32_t, Progress> progress;             // by group
+    std::map<uint32_t, Writing> writing;               // by client
     uint64_t nameless_deleted = 0;  // deleted by retention before an ack or a read identified them
     uint64_t unseen = 0;            // these and unseen_records(), when the log was read through
     int64_t made_ns = 0;            // when it was created again after a deletion
@@ -123,6 +125,8 @@ class AccountKeeper {
   Log& log_of(const PartitionHistory& log);
   // Returns whether retention.ms deleted the unread record although it had been sent more recently.
   bool was_deleted_for_its_timestamp(const Send& send) const;
+  // Returns the progress of the client's group, and makes the client its reader.
+  Progress& take_over(Client& client, const PartitionHistory& log);
   void stop(Client& client, int64_t now_ns);
   void close_reading(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
                      std::vector<Client>& clients) const;
@@ -132,12 +136,12 @@ class AccountKeeper {
                      std::vector<Client>& clients) const;
 
   std::vector<Client> clients_;
-  std::vector<std::vector<std::string>> topics_;  // by client
-  std::map<int32_t, uint32_t> by_node_;
+  std::map<std::string, std::vector<uint32_t>> consumers_;  // by topic
+  IndexedMap<int32_t, uint32_t> by_node_;
   uint32_t group_count_ = 0;
   std::map<std::string, uint32_t> groups_;                     // by name
   std::map<std::pair<uint32_t, std::string>, int64_t> began_;  // by group and topic
-  std::vector<Log> logs_;                                      // by PartitionHistory::number()
+  std::deque<Log> logs_;                                       // by PartitionHistory::number()
   // Records that applications sent several times: the first send of each, by send.
   std::map<EventId, EventId> first_sends_;
   std::map<EventId, std::string> sent_again_;  // the records, by first send

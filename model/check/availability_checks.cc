@@ -26,13 +26,31 @@ void AvailabilityChecks::on(const Moment& moment, const TimePassed&) {
   if (moment.header.time_ns > next_due_ns_) judge_leaderless(moment);
   if (moment.header.time_ns <= next_look_ns_) return;
   next_look_ns_ = moment.header.time_ns + kLookNs;
-  for (const auto& [id, partition] : partitions_) {
-    if (partition.state.decided.leader < 0) continue;
-    judge_elected(moment, id, partition);
-    if (!partition.state.is_led()) continue;
-    judge_ends(moment, id, partition);
-    judge_watermarks(moment, id, partition);
-  }
+  std::erase_if(watched_, [&](const ReplicaHistory* partition) {
+    if (look_at(moment, *partition)) return false;
+    lags_[partition->state] = {};
+    return true;
+  });
+}
+
+bool AvailabilityChecks::look_at(const Moment& moment, const ReplicaHistory& partition) {
+  const int32_t leader = partition.state.decided.leader;
+  if (leader < 0) return false;
+  judge_elected(moment, partition.state.name, partition);
+  if (!partition.state.is_led()) return true;
+  const auto lags = [&](int32_t member) {
+    return end_of(partition, member) < partition.end_of(leader) ||
+           partition.watermark_of(member) < partition.watermark_of(leader);
+  };
+  if (std::ranges::none_of(partition.state.decided.in_sync, lags)) return false;
+  judge_ends(moment, partition.state.name, partition);
+  judge_watermarks(moment, partition.state.name, partition);
+  return true;
+}
+
+void AvailabilityChecks::on(const Moment&, const history::LeaderEnded& event) {
+  const auto found = partitions_.find(cluster().at(event).name);
+  if (found != partitions_.end()) watch(found->second);
 }
 
 void AvailabilityChecks::on(const Moment& moment, const history::NodeStarted&) {
@@ -42,9 +60,11 @@ void AvailabilityChecks::on(const Moment& moment, const history::NodeStarted&) {
 }
 
 void AvailabilityChecks::go_down(const Moment& moment) {
-  for (const auto& [id, partition] : partitions_)
-    if (partition.state.decided.leader == moment.header.node)
-      lose_leader(id, moment.header.time_ns);
+  for (const auto& [id, partition] : partitions_) {
+    if (partition.state.decided.leader != moment.header.node) continue;
+    lose_leader(id, moment.header.time_ns);
+    watch(partition);
+  }
 }
 
 void AvailabilityChecks::lose_leader(const TopicPartition& id, int64_t now_ns) {
@@ -88,8 +108,8 @@ void AvailabilityChecks::on(const Moment& moment, const history::PartitionDecide
   // What a replica lagged behind while it was not in sync does not count.
   for (const int32_t member : event.in_sync) {
     if (std::ranges::count(before.in_sync, member) > 0) continue;
-    ends_[cluster().at(id)].erase(member);
-    watermarks_[cluster().at(id)].erase(member);
+    lags_[cluster().at(id)].ends.erase(member);
+    lags_[cluster().at(id)].watermarks.erase(member);
   }
   if (event.leader < 0) lose_leader(id, moment.header.time_ns);
   if (event.leader >= 0 && event.leader != before.leader) count_check(leaderless_.erase(id));
@@ -161,7 +181,7 @@ void AvailabilityChecks::judge_ends(const Moment& moment, const TopicPartition& 
   const Lag next{partition.state.decided.epoch, goal, moment.header.time_ns};
   const int64_t sound_ns = reach_.sound_since({leader});
   for (const int32_t member : partition.state.decided.in_sync) {
-    Lag& lag = ends_[partition.state][member];
+    Lag& lag = lags_[partition.state].ends[member];
     if (!lag.is_overdue(next, end_of(partition, member), sound_ns,
                         lag_ns_ * 3 / 2 + bounds().failover.ns()))
       continue;
@@ -186,7 +206,7 @@ void AvailabilityChecks::judge_watermarks(const Moment& moment, const TopicParti
   const Lag next{partition.state.decided.epoch, partition.watermark_of(leader),
                  moment.header.time_ns};
   for (const int32_t member : partition.state.decided.in_sync) {
-    Lag& lag = watermarks_[partition.state][member];
+    Lag& lag = lags_[partition.state].watermarks[member];
     const Offset reached = not_before_start(partition.watermark_of(member), partition, member);
     if (reached >= next.goal) {
       lag = next;

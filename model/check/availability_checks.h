@@ -24,7 +24,7 @@ namespace faultline::check {
 
 class AvailabilityChecks final : public PropertyChecker {
  public:
-  using Partitions = std::map<TopicPartition, ReplicaHistory>;
+  using Partitions = IndexedMap<TopicPartition, ReplicaHistory>;
 
   AvailabilityChecks(const AvailabilityFacts& facts, const Reachability& reach,
                      const Partitions& partitions)
@@ -39,6 +39,7 @@ class AvailabilityChecks final : public PropertyChecker {
     opened_ns_[moment.header.node] = moment.header.time_ns;
   }
   void on(const Moment& moment, const TimePassed&);
+  void on(const Moment& moment, const history::LeaderEnded& event);
   void on(const Moment& moment, const history::NodeStarted& event);
   void on(const Moment& moment, const history::NodeCrashed&) { go_down(moment); }
   void on(const Moment& moment, const history::NodeStopped&) { go_down(moment); }
@@ -49,6 +50,11 @@ class AvailabilityChecks final : public PropertyChecker {
   // The partition's history must still have the previous decision.
   void on(const Moment& moment, const history::PartitionDecided& event);
 
+  // Call it when the history of a partition changes. Other partitions cost nothing.
+  void watch(const ReplicaHistory& partition) {
+    if (!std::exchange(lags_[partition.state].is_watched, true)) watched_.push_back(&partition);
+  }
+
  private:
   // An offset of its leader that an in-sync replica has not reached yet, and since when.
   struct Lag {
@@ -58,8 +64,14 @@ class AvailabilityChecks final : public PropertyChecker {
 
     bool is_overdue(const Lag& next, Offset reached, int64_t sound_ns, int64_t within_ns);
   };
-  using Lags = ByPartition<std::map<int32_t, Lag>>;  // by node
+  struct Lags {
+    bool is_watched = false;
+    ByNode<Lag> ends;
+    ByNode<Lag> watermarks;
+  };
 
+  // Returns whether anything in the partition may become overdue.
+  bool look_at(const Moment& moment, const ReplicaHistory& partition);
   void go_down(const Moment& moment);
   void lose_leader(const TopicPartition& id, int64_t now_ns);
   void judge_leaderless(const Moment& moment);
@@ -81,8 +93,8 @@ class AvailabilityChecks final : public PropertyChecker {
   std::map<TopicPartition, int64_t>
       elected_;  // when the next leader was elected that does not lead
   int64_t next_due_ns_ = INT64_MAX;
-  Lags ends_;
-  Lags watermarks_;
+  ByPartition<Lags> lags_;
+  std::vector<const ReplicaHistory*> watched_;  // they have changed, or something in them is due
   int64_t next_look_ns_ = 0;
   // The replicas that were in sync at any time, or those of the latest reassignment.
   std::map<TopicPartition, std::set<int32_t>> replicas_;

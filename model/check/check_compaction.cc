@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "model/check/checker.h"
+#include "model/state/by_partition.h"
 
 namespace faultline::check {
 namespace {
@@ -87,9 +88,8 @@ class CompactionChecker final : public PropertyChecker {
     forget_from(recovered.log, recovered.event.end_offset);
   }
   void on(const Moment&, const history::LeaderBegan& event) {
-    const TopicPartition name{event.topic, event.partition};
-    for (const auto& [log, keys] : newest_)
-      if (log->name() == name) forget_from(*log, event.end_offset);
+    if (const PartitionHistory* log = logs_[cluster().at(event)])
+      forget_from(*log, event.end_offset);
   }
 
   void on(const Moment&, const history::LogTransaction& event) {
@@ -243,6 +243,7 @@ class CompactionChecker final : public PropertyChecker {
 
   void note_acked(const Acked& acked) {
     const Keyed& keyed = keyed_[acked.digest];
+    logs_[cluster().at(acked.log->name())] = acked.log;
     Acked& newest = newest_[acked.log][keyed.key];
     if (acked.offset > newest.offset) newest = acked;
     if (!keyed.is_deletion()) return;
@@ -281,6 +282,7 @@ class CompactionChecker final : public PropertyChecker {
   std::set<uint64_t> uncommitted_;  // digests of records without a request to commit
   std::map<ReaderKey, Reader> readers_;
   std::vector<Missed> missed_;
+  ByPartition<const PartitionHistory*> logs_;  // those with keys
   std::set<TopicPartition> transactional_;
   bool has_lost_transactions_ = false;
   bool has_wrong_clocks_ = false;

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/group_checks.h"
 #include "model/check/group_places.h"
 
@@ -50,8 +51,7 @@ class SkippingChecker final : public PropertyChecker {
     if (!event.error.empty() && event.error != "NETWORK_EXCEPTION")
       std::erase_if(resets_, [&](const auto& entry) { return entry.first.first == event.group; });
     if (event.error != "ABORTED") return;
-    std::erase_if(committed_,
-                  [&](const auto& entry) { return entry.second.commit == event.commit; });
+    committed_.erase_if([&](const auto& entry) { return entry.second.commit == event.commit; });
   }
   void on(const Moment& moment, const history::PositionReset& event) {
     const auto group = group_of_.find(reader_of(moment));
@@ -144,13 +144,13 @@ class SkippingChecker final : public PropertyChecker {
     return read;
   }
 
-  std::map<Reader, std::string> group_of_;
-  std::map<Place, Offset> read_end_;
-  std::map<Place, Committed> committed_;  // the latest
-  std::map<Place, Offset> highest_commits_;
+  IndexedMap<Reader, std::string> group_of_;
+  IndexedMap<Place, Offset> read_end_;
+  IndexedMap<Place, Committed> committed_;  // the latest
+  IndexedMap<Place, Offset> highest_commits_;
   std::set<TopicPartition> lost_;  // partitions that have lost committed records
   std::map<Place, std::set<Offset>> resets_;
-  std::map<std::pair<Reader, TopicPartition>, Offset> next_;
+  IndexedMap<std::pair<Reader, TopicPartition>, Offset> next_;
   std::map<std::pair<Reader, TopicPartition>, Offset> passed_end_;  // markers and aborted records
 };
 
@@ -201,7 +201,7 @@ class ForwardChecker final : public PropertyChecker {
     EventId event = 0;
     Offset reset_to = -1;  // the member may go back to this offset
   };
-  std::map<std::pair<Reader, TopicPartition>, Reached> reached_;
+  IndexedMap<std::pair<Reader, TopicPartition>, Reached> reached_;
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/group_checks.h"
 #include "model/check/group_places.h"
 
@@ -85,6 +86,8 @@ class CommitsChecker final : public PropertyChecker {
                            {event.commit}));
     }
     if (is_kept && !commit.places.empty()) judge_strangers(moment, event.commit, commit);
+    const bool is_asked = std::ranges::any_of(
+        asked_, [&](const auto& each) { return each.second.second == commit.group; });
     for (const Place& place : commit.places) {
       std::vector<Value>& values = values_[place];
       const auto value = std::ranges::find(values, event.commit, &Value::commit);
@@ -97,7 +100,7 @@ class CommitsChecker final : public PropertyChecker {
       value->kept_ns = moment.header.time_ns;
       const uint64_t sent = value->sent;
       // A request in progress may still find the offset before.
-      if (asked_.empty())
+      if (!is_asked)
         std::erase_if(values,
                       [&](const Value& old) { return old.answered != 0 && old.answered < sent; });
       const auto lost = lost_.find(place);
@@ -141,12 +144,12 @@ class CommitsChecker final : public PropertyChecker {
     in_epochs_.erase(event.group);
     std::erase_if(owners_, [&](const auto& entry) { return entry.first.first == event.group; });
   }
-  void on(const Moment& moment, const history::CommittedAsked&) {
-    asked_[moment.header.id] = moment.place;
+  void on(const Moment& moment, const history::CommittedAsked& event) {
+    asked_[moment.header.id] = {moment.place, event.group};
   }
   void on(const Moment& moment, const history::CommittedFound& event) {
     const auto asked = asked_.find(event.asked);
-    const uint64_t since = asked == asked_.end() ? moment.place : asked->second;
+    const uint64_t since = asked == asked_.end() ? moment.place : asked->second.first;
     if (asked != asked_.end()) asked_.erase(asked);
     for (const history::GroupOffset& each : event.offsets)
       judge(moment, {event.group, partition_of(each)}, each.offset, since);
@@ -272,8 +275,8 @@ class CommitsChecker final : public PropertyChecker {
   std::set<std::string> deleted_topics_;
   std::set<int32_t> transactional_;    // nodes that write in transactions
   std::map<EventId, Commit> commits_;  // not answered yet
-  std::map<Place, std::vector<Value>> values_;
-  std::map<EventId, uint64_t> asked_;
+  IndexedMap<Place, std::vector<Value>> values_;
+  std::map<EventId, std::pair<uint64_t, std::string>> asked_;  // unanswered: place and group
   std::map<Place, uint64_t> lost_;  // when commits may have been lost, if there was none since
   std::set<Place> expired_;         // without a commit since
   bool has_wrong_clocks_ = false;
@@ -285,7 +288,7 @@ class ResumptionChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const history::GroupAssigned& event) {
     auto& reader = readers_[reader_of(moment)];
-    std::map<TopicPartition, Start> next;
+    IndexedMap<TopicPartition, Start> next;
     for (const history::GroupPartition& each : event.partitions) {
       const auto old = reader.find(partition_of(each));
       Reader& owner = owners_.try_emplace({event.group, partition_of(each)}, -1, 0).first->second;
@@ -358,7 +361,7 @@ class ResumptionChecker final : public PropertyChecker {
     return found == reader->second.end() ? nullptr : &found->second;
   }
 
-  std::map<Reader, std::map<TopicPartition, Start>> readers_;
+  IndexedMap<Reader, IndexedMap<TopicPartition, Start>> readers_;
   std::map<Place, Reader> owners_;  // the latest
 };
 

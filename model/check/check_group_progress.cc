@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Gp7 and Gp9: whether a group receives all records, and whether it counts them correctly.
 #include <algorithm>
-#include <deque>
 #include <map>
 #include <set>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/group_checks.h"
 #include "model/check/group_places.h"
 
@@ -26,6 +26,7 @@ class Members {
   void note(const Moment& moment, const history::GroupAssigned& event) {
     Member& member = members_[reader_of(moment)];
     member = {event.group, event.topics, {}};
+    ever_in_[event.group].insert(reader_of(moment));
     for (const history::GroupPartition& each : event.partitions)
       member.partitions.insert({each.topic, each.partition});
   }
@@ -40,7 +41,7 @@ class Members {
     careful_.insert(reader_of(moment));
   }
   void forget(int32_t node) {
-    std::erase_if(members_, [&](const auto& entry) { return entry.first.first == node; });
+    members_.erase_if([&](const auto& entry) { return entry.first.first == node; });
   }
 
   const Member* find(const Moment& moment) const {
@@ -55,7 +56,12 @@ class Members {
     return topics;
   }
   bool has_reader(const Place& place) const {
-    return std::ranges::any_of(members_, [&](const auto& entry) { return reads(entry, place); });
+    const auto readers = ever_in_.find(place.first);
+    return readers != ever_in_.end() &&
+           std::ranges::any_of(readers->second, [&](const Reader& reader) {
+             const auto member = members_.find(reader);
+             return member != members_.end() && reads(*member, place);
+           });
   }
   // Returns whether the partition has a reader that waits for open transactions.
   bool reads_committed(const Place& place) const {
@@ -69,8 +75,9 @@ class Members {
     return entry.second.group == place.first && entry.second.partitions.contains(place.second);
   }
 
-  std::map<Reader, Member> members_;
-  std::set<Reader> careful_;  // with isolation.level=read_committed
+  IndexedMap<Reader, Member> members_;
+  std::map<std::string, std::set<Reader>> ever_in_;  // by group
+  std::set<Reader> careful_;                         // with isolation.level=read_committed
 };
 
 class MembersChecker : public PropertyChecker {
@@ -164,7 +171,7 @@ class ProgressChecker final : public MembersChecker {
     // A former leader that does not know of its successor acks records that cannot be read.
     const int32_t leader = cluster().at(event).leader().node;
     if (leader >= 0 && leader != moment.header.node) return;
-    std::deque<Acked>& all = acked_[partition];
+    std::vector<Acked>& all = acked_[partition];
     // Of all acks before everything must work again, the last one is enough.
     if (!all.empty() && acked.time_ns < settled_ns_) all.pop_back();
     all.push_back(acked);
@@ -212,7 +219,7 @@ class ProgressChecker final : public MembersChecker {
     const Reader reader = reader_of(moment);
     if (event.error.empty()) committing_.insert(reader);
     if (event.error == "ABORTED" && committing_.erase(reader) > 0)
-      std::erase_if(reached_by_, [&](const auto& each) { return each.first.first == reader; });
+      reached_by_.erase_if([&](const auto& each) { return each.first.first == reader; });
   }
   void on(const Moment& moment, const history::RunEnded& event) {
     if (event.reason != history::RunEnded::kDone || tail_ns_ == INT64_MAX) return;
@@ -339,15 +346,15 @@ class ProgressChecker final : public MembersChecker {
   int64_t tail_ns_ = INT64_MAX;
   int64_t settled_ns_ = INT64_MAX;
   int64_t bound_ns_ = 0;
-  std::map<TopicPartition, std::deque<Acked>> acked_;
-  std::map<Place, Offset> reached_;
-  std::map<Place, Offset> worked_;
-  std::map<std::pair<Reader, Place>, Offset> reached_by_;
+  IndexedMap<TopicPartition, std::vector<Acked>> acked_;
+  IndexedMap<Place, Offset> reached_;
+  IndexedMap<Place, Offset> worked_;
+  IndexedMap<std::pair<Reader, Place>, Offset> reached_by_;
   std::set<Reader> committing_;              // since their last abort
   std::map<TopicPartition, Offset> stable_;  // the last stable offset in replies to readers
   bool may_hang_ = false;                    // any transaction: coordinators have lost records
   std::set<TopicPartition> lost_;            // partitions that have lost records
-  std::map<Place, int64_t> advanced_ns_;     // when the group last made progress
+  IndexedMap<Place, int64_t> advanced_ns_;   // when the group last made progress
 };
 
 // The log determines the correct counts. The readers that read it to the end after the run provide
@@ -461,10 +468,10 @@ class WindowsChecker final : public MembersChecker {
   std::set<std::pair<TopicPartition, Offset>> starts_;
   std::map<Place, Offset> overtaken_;  // where a group resumed after retention had passed it
   std::map<TopicPartition, std::map<Offset, int64_t>> times_ms_;
-  std::map<Place, int64_t> read_ms_;  // the timestamp of the last record
-  bool is_slow_ = false;              // a reader works on its records
-  bool has_lost_offsets_ = false;     // committed by groups
-  std::set<TopicPartition> lost_;     // partitions that have lost records
+  IndexedMap<Place, int64_t> read_ms_;  // the timestamp of the last record
+  bool is_slow_ = false;                // a reader works on its records
+  bool has_lost_offsets_ = false;       // committed by groups
+  std::set<TopicPartition> lost_;       // partitions that have lost records
 };
 
 }  // namespace

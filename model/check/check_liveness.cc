@@ -5,13 +5,15 @@
 // because a backlog from the time of the faults may take a while. Records that a damaged disk makes
 // unreadable are a loss, which other checkers report.
 #include <algorithm>
-#include <deque>
+#include <list>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/checker.h"
+#include "model/state/by_partition.h"
 #include "sim/trace/print.h"
 
 namespace faultline::check {
@@ -30,9 +32,7 @@ class LivenessChecker final : public PropertyChecker {
   }
   void on(const Moment& moment, const HeldBack& held) {
     if (!held.is_write) return;
-    for (auto& [number, line] : lines_)
-      if (line.log != nullptr && line.log->name() == held.partition.name)
-        line.held_ns = moment.header.time_ns;
+    if (Line* const line = by_partition_[held.partition]) line->held_ns = moment.header.time_ns;
   }
   void on(const Moment& moment, const history::TailStarted& event) {
     is_tail_ = true;
@@ -48,6 +48,7 @@ class LivenessChecker final : public PropertyChecker {
     if (!is_tail_ || moment.header.time_ns < from_ns_) return;
     Line& line = lines_[send.log];
     line.log = &log;
+    by_partition_[cluster().at(log.name())] = &line;
     line.waiting.push_back(&send);
     next_look_ns_ = std::min(next_look_ns_, deadline_ns(line, send));
   }
@@ -161,7 +162,7 @@ class LivenessChecker final : public PropertyChecker {
   // The sends to one partition.
   struct Line {
     const PartitionHistory* log = nullptr;
-    std::deque<const Send*> waiting;
+    std::list<const Send*> waiting;
     int64_t acked_ns = 0;  // time of the latest ack
     int64_t held_ns = 0;   // when the producer's own settings last explained its wait
   };
@@ -316,15 +317,16 @@ class LivenessChecker final : public PropertyChecker {
   bool is_tail_ = false;
   int64_t from_ns_ = 0;
   Bound bound_;
-  int64_t early_ns_ = 0;            // how much longer than until.settle the cluster may need
-  std::map<uint32_t, Line> lines_;  // by PartitionHistory::number()
+  int64_t early_ns_ = 0;              // how much longer than until.settle the cluster may need
+  IndexedMap<uint32_t, Line> lines_;  // by PartitionHistory::number()
+  ByPartition<Line*> by_partition_;
   std::map<ClientKey, Asker> askers_;
   int64_t next_look_ns_ = INT64_MAX;
   std::set<int32_t> unreadable_;  // nodes whose disk has sectors that cannot be read
   std::set<int32_t> stopped_;     // nodes whose process ended by itself after the faults
   std::map<std::string, std::set<int32_t>> sharers_;  // nodes, by transactional.id
   std::set<TopicPartition> excused_;
-  std::map<TopicPartition, const PartitionHistory*> acked_;
+  IndexedMap<TopicPartition, const PartitionHistory*> acked_;
   const PartitionHistory* last_acked_ = nullptr;
   std::map<TopicPartition, bool> read_;
   std::map<int32_t, Waited> waited_;  // by client

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/checker.h"
 
 namespace faultline::check {
@@ -164,7 +165,7 @@ class LostWritesChecker final : public PropertyChecker {
     }
   }
 
-  std::map<TopicPartition, const PartitionHistory*> acked_;
+  IndexedMap<TopicPartition, const PartitionHistory*> acked_;
   const PartitionHistory* last_acked_ = nullptr;
   std::set<TopicPartition> read_;
   std::set<TopicPartition> shortened_;  // they have lost committed records

@@ -2,13 +2,14 @@
 // S2. A log that forgets a batch of a producer stores its retry again, and one that remembers a
 // lost batch acks the retry without storing it. A forgotten transaction is read before it ends.
 #include <algorithm>
-#include <deque>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/step_checks.h"
+#include "model/state/sequence.h"
 
 namespace faultline::check {
 namespace {
@@ -23,7 +24,7 @@ class RebuiltLogsChecker final : public PropertyChecker {
     if (event.batch.base_offset < copy.end) copy.cut(event.batch.base_offset);  // a failed append
     copy.end = event.batch.last_offset + 1;
     if (event.producer_id < 0) return;
-    std::deque<Written>& batches = copy.producers[event.producer_id];
+    Sequence<Written>& batches = copy.producers[event.producer_id];
     if (batches.size() == kBatchesKept) batches.pop_front();
     const int64_t last = event.base_sequence + event.batch.last_offset - event.batch.base_offset;
     batches.push_back({event.batch.last_offset,
@@ -76,7 +77,7 @@ class RebuiltLogsChecker final : public PropertyChecker {
         while (!batches.empty() && batches.back().last_offset >= to) batches.pop_back();
     }
 
-    std::map<ProducerId, std::deque<Written>> producers;
+    std::map<ProducerId, Sequence<Written>> producers;
     Offset end = 0;
     Offset compacted_end = 0;
   };
@@ -133,7 +134,7 @@ class RebuiltLogsChecker final : public PropertyChecker {
       if (is_open(open) || open.first_offset < std::max(event.start_offset, copy.compacted_end))
         continue;
       // The process may have ended between the append of a marker and its report.
-      const std::deque<Written>& batches = copy.producers[open.producer];
+      const Sequence<Written>& batches = copy.producers[open.producer];
       const bool is_traced = !batches.empty() && batches.front().last_offset <= open.first_offset;
       const bool may_have_marker = std::ranges::any_of(batches, [&](const Written& each) {
         return each.last_offset > open.first_offset && each.last_sequence < 0;
@@ -151,9 +152,9 @@ class RebuiltLogsChecker final : public PropertyChecker {
   }
 
   const OpenTransactions& transactions_;
-  std::map<std::pair<int32_t, uint64_t>, Copy> copies_;  // by node and partition
-  std::set<int32_t> damaged_;                            // nodes whose files may contain anything
-  bool has_odd_times_ = false;                           // so any producer may have expired
+  IndexedMap<std::pair<int32_t, uint64_t>, Copy> copies_;  // by node and partition
+  std::set<int32_t> damaged_;                              // nodes whose files may contain anything
+  bool has_odd_times_ = false;                             // so any producer may have expired
 };
 
 }  // namespace

@@ -213,7 +213,7 @@ class RecoveryChecker final : public PropertyChecker {
            fmt::format("only records below offset {} are left", kept_end));
   }
 
-  ByPartition<std::map<int32_t, Tail>> tails_;   // by node
+  ByPartition<ByNode<Tail>> tails_;
   std::map<uint64_t, std::set<Offset>> starts_;  // by partition: all that any replica has had
   // By node and partition: where retention has moved the start in the node's present process.
   std::map<int32_t, std::map<uint64_t, Offset>> expired_;

@@ -4,7 +4,6 @@
 // if its producers have wrong clocks, the broker cannot know the age of a record, and nothing is
 // judged.
 #include <algorithm>
-#include <deque>
 #include <map>
 #include <set>
 
@@ -12,6 +11,7 @@
 
 #include "model/check/checker.h"
 #include "model/state/by_partition.h"
+#include "model/state/sequence.h"
 
 namespace faultline::check {
 namespace {
@@ -41,7 +41,7 @@ class RetentionChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const InLog<history::LogAppended>& in_log) {
     const auto& [log, event] = in_log;
-    std::deque<Appended>& batches = batches_[log];
+    Sequence<Appended>& batches = batches_[log];
     while (!batches.empty() && batches.back().base_offset >= event.batch.base_offset)
       batches.pop_back();
     batches.push_back({event.batch.base_offset, moment.header.time_ns});
@@ -49,7 +49,7 @@ class RetentionChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const InLog<history::LogStartMoved>& in_log) {
     const auto& [log, event] = in_log;
-    std::deque<Appended>& batches = batches_[log];
+    Sequence<Appended>& batches = batches_[log];
     int64_t youngest_ns = -1;
     while (!batches.empty() && batches.front().base_offset < event.start_offset) {
       youngest_ns = batches.front().time_ns;
@@ -129,7 +129,7 @@ class RetentionChecker final : public PropertyChecker {
   std::map<int32_t, int> wrong_clocks_;  // by node
   std::set<const PartitionHistory*> has_wrong_times_;
   std::map<const PartitionHistory*, int64_t> ages_ms_;  // greatest age of a record when it was sent
-  ByPartition<std::deque<Appended>> batches_;
+  ByPartition<Sequence<Appended>> batches_;
   ByPartition<int64_t> waits_ns_;
 };
 

@@ -29,19 +29,19 @@ class ServedGroupsChecker final : public PropertyChecker {
       group->second.held_ns = moment.header.time_ns;
   }
   void on(const Moment& moment, const history::GroupJoining& event) {
-    Group& group = groups_[event.group];
+    Group& group = change(event.group);
     group.session_ns = std::max(group.session_ns, event.session_timeout_ms * 1'000'000);
     group.members.try_emplace(reader_of(moment));
   }
   void on(const Moment& moment, const history::GroupAssigned& event) {
-    Member& member = groups_[event.group].members[reader_of(moment)];
+    Member& member = change(event.group).members[reader_of(moment)];
     member.topics = {event.topics.begin(), event.topics.end()};
     member.partitions.clear();
     for (const history::GroupPartition& each : event.partitions)
       member.partitions.insert(partition_of(each));
   }
   void on(const Moment& moment, const history::GroupRevoked& event) {
-    Group& group = groups_[event.group];
+    Group& group = change(event.group);
     const auto member = group.members.find(reader_of(moment));
     if (member == group.members.end()) return;
     for (const history::GroupPartition& each : event.partitions)
@@ -54,7 +54,7 @@ class ServedGroupsChecker final : public PropertyChecker {
   // The leader of a classic group may not know of new partitions before its metadata expires, even
   // if another member has read them.
   void on(const Moment&, const history::GroupPlanned& event) {
-    Group& group = groups_[event.group];
+    Group& group = change(event.group);
     std::erase_if(group.known, [&](const auto& id) { return grown_.contains(id.topic); });
     std::erase_if(group.unread,
                   [&](const auto& each) { return grown_.contains(each.first.topic); });
@@ -82,6 +82,7 @@ class ServedGroupsChecker final : public PropertyChecker {
     std::set<TopicPartition> partitions;
   };
   struct Group {
+    bool has_changed = false;  // since the last look
     int64_t session_ns = 0;
     int64_t died_ns = 0;  // when a member or the coordinator last died
     int64_t held_ns = 0;  // when its own settings last explained a partition without a reader
@@ -90,14 +91,22 @@ class ServedGroupsChecker final : public PropertyChecker {
     std::map<TopicPartition, int64_t> unread;  // those without one, and since when
   };
 
+  Group& change(const std::string& name) {
+    Group& group = groups_[name];
+    group.has_changed = true;
+    return group;
+  }
+
   void forget(const Moment& moment) {
     for (auto& [name, group] : groups_) {
       const auto is_gone = [&](const auto& each) { return each.first.first == moment.header.node; };
-      if (std::erase_if(group.members, is_gone) > 0) group.died_ns = moment.header.time_ns;
+      if (std::erase_if(group.members, is_gone) > 0) change(name).died_ns = moment.header.time_ns;
     }
   }
 
   void look(const Moment& moment, const std::string& name, Group& group) {
+    if (!std::exchange(group.has_changed, false) && group.unread.empty()) return;
+    std::map<int64_t, int64_t> dues_ns;  // by the time since which a partition is unread
     std::set<TopicPartition> read;
     std::set<std::string> topics;
     for (const auto& [reader, member] : group.members) {
@@ -111,7 +120,8 @@ class ServedGroupsChecker final : public PropertyChecker {
     for (const TopicPartition& id : group.known) {
       if (read.contains(id) || !topics.contains(id.topic)) continue;
       int64_t& since_ns = group.unread.try_emplace(id, moment.header.time_ns).first->second;
-      const int64_t due_ns = due_at(name, group, since_ns);
+      if (!dues_ns.contains(since_ns)) dues_ns[since_ns] = due_at(name, group, since_ns);
+      const int64_t due_ns = dues_ns[since_ns];
       if (excuses("recent-fault", due_ns == INT64_MAX) || moment.header.time_ns <= due_ns) continue;
       Finding finding = finding_in_group(
           moment, {name, id}, "working-group-reads",
@@ -134,6 +144,8 @@ class ServedGroupsChecker final : public PropertyChecker {
             std::max(unread_ns, waits_for_leaders_until(sources_.reach, reader.first, partition));
       coordinators.insert(coordinators.end(), in_sync.begin(), in_sync.end());
     }
+    std::ranges::sort(coordinators);
+    coordinators.erase(std::ranges::unique(coordinators).begin(), coordinators.end());
     std::vector<int32_t> all = coordinators;
     int64_t one_ns = INT64_MAX;  // since when any member has worked
     for (const auto& [reader, member] : group.members) {

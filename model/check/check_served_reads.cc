@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/group_places.h"
 #include "model/check/service_checks.h"
 
@@ -46,6 +47,7 @@ class ServedReadsChecker final : public PropertyChecker {
     if (sent.reader.number >= readings_.size()) readings_.resize(sent.reader.number + 1);
     Reading& reading = readings_[sent.reader.number];
     if (reading.history != nullptr) return;
+    numbers_[reader_of(moment)].push_back(sent.reader.number);
     reading = {reader_of(moment), &sent.log, &sent.reader, -1, moment.header.time_ns};
   }
   void on(const Moment&, const ByReader<history::ReadThrough>& by_reader) {
@@ -74,21 +76,24 @@ class ServedReadsChecker final : public PropertyChecker {
   }
 
  private:
+  struct Delay;
   struct Reading {
     Reader reader;
     const PartitionHistory* log = nullptr;
     const ReaderHistory* history = nullptr;  // null: it does not read
     Offset next = -1;                        // its position when it last moved
     int64_t moved_ns = 0;
+    const ReplicaHistory* partition = nullptr;
+    Delay* delay = nullptr;
   };
 
   void forget(const Reader& reader) {
-    for (Reading& each : readings_)
-      if (each.reader == reader) each = {};
+    for (const uint32_t number : std::exchange(numbers_[reader], {})) readings_[number] = {};
   }
   void forget(int32_t node) {
-    for (Reading& each : readings_)
-      if (each.reader.first == node) each = {};
+    for (auto at = numbers_.lower_bound({node, 0}); at != numbers_.end() && at->first.first == node;
+         ++at)
+      forget(at->first);
   }
 
   // Returns whether the reader must wait for the end of a transaction.
@@ -101,12 +106,16 @@ class ServedReadsChecker final : public PropertyChecker {
 
   void judge(const Moment& moment, Reading& reading) {
     const int64_t now_ns = moment.header.time_ns;
-    const auto found = sources_.partitions.find(reading.log->name());
-    if (found == sources_.partitions.end()) return;
-    const ReplicaHistory& partition = found->second;
+    if (reading.partition == nullptr) {
+      const auto found = sources_.partitions.find(reading.log->name());
+      if (found == sources_.partitions.end()) return;
+      reading.partition = &found->second;
+      reading.delay = &delays_[{reading.reader.first, found->second.state.number}];
+    }
+    const ReplicaHistory& partition = *reading.partition;
     const int32_t leader = partition.state.decided.leader;
     const Offset next = reading.history->next;
-    Delay& delay = delays_[{reading.reader.first, partition.state.number}];
+    Delay& delay = *reading.delay;
     if (next != reading.next || next >= partition.committed_end() ||
         !partition.state.is_claimed_by(leader) || waits_for_transaction(reading, leader)) {
       count_check(reading.next >= 0 && next > reading.next ? 1 : 0);
@@ -143,16 +152,17 @@ class ServedReadsChecker final : public PropertyChecker {
 
   const ServiceSources sources_;
   const Bound bound_;
-  std::vector<Reading> readings_;  // by ReaderHistory::number
-  std::set<Reader> careful_;       // with isolation.level=read_committed
-  std::set<int32_t> stopped_;      // nodes whose client has stopped
+  std::vector<Reading> readings_;                    // by ReaderHistory::number
+  std::map<Reader, std::vector<uint32_t>> numbers_;  // of its readings
+  std::set<Reader> careful_;                         // with isolation.level=read_committed
+  std::set<int32_t> stopped_;                        // nodes whose client has stopped
   int64_t next_look_ns_ = 0;
   // Why a reader has not fetched since it last moved, by node and partition.
   struct Delay {
     int64_t held_ns = 0;
     int64_t busy_ns = 0;
   };
-  std::map<std::pair<int32_t, uint32_t>, Delay> delays_;
+  IndexedMap<std::pair<int32_t, uint32_t>, Delay> delays_;
   std::map<int32_t, int64_t> work_ns_;  // by node: how long its latest poll takes to process
 };
 

@@ -2,14 +2,15 @@
 // L4, producers. A request may contain batches for several partitions of a leader, and is answered
 // when all of them are replicated. So a send may wait for the in-sync replicas of each of them.
 #include <algorithm>
-#include <deque>
 #include <map>
 #include <set>
 #include <tuple>
 
 #include <fmt/format.h>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/service_checks.h"
+#include "model/state/sequence.h"
 
 namespace faultline::check {
 namespace {
@@ -50,6 +51,7 @@ class ServedSendsChecker final : public PropertyChecker {
       if (excuses("recent-fault", servable_ns == INT64_MAX)) continue;
       if (now_ns > std::max(since_ns(line), servable_ns) + bound_.ns()) blame(moment, line);
     }
+    std::erase_if(lines_, [](const auto& each) { return each.second.waiting.empty(); });
   }
 
  private:
@@ -57,7 +59,7 @@ class ServedSendsChecker final : public PropertyChecker {
   // The sends of one producer to one partition, in order.
   struct Line {
     const PartitionHistory* log = nullptr;
-    std::deque<const Send*> waiting;
+    Sequence<const Send*> waiting;
     int64_t moved_ns = 0;  // when the first one was last resolved, or reported
   };
 
@@ -132,7 +134,7 @@ class ServedSendsChecker final : public PropertyChecker {
   std::map<Key, Line> lines_;
   std::set<int32_t> transactional_;  // nodes with transactional producers
   int64_t next_look_ns_ = 0;
-  std::map<std::pair<int32_t, uint32_t>, int64_t> held_ns_;  // by node and partition
+  IndexedMap<std::pair<int32_t, uint32_t>, int64_t> held_ns_;  // by node and partition
 };
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace faultline::check {
 namespace {
 
-constexpr size_t kFetchesMax = 10'000;  // the oldest of so many were lost
+constexpr size_t kFetchesMax = 500'000;  // the oldest of so many were lost
 
 }  // namespace
 
@@ -40,7 +40,7 @@ void LeaderReads::on(const Moment& moment, const history::FetchSent& event) {
 }
 
 void LeaderReads::on(const Moment& moment, const history::Polled& event) {
-  const TopicPartition id{event.topic, event.partition};
+  const TopicPartition& id = cluster().at(event).name;
   Seen& seen = seen_in(cluster().at(event));
   const auto found = fetches_.find(event.fetch);
   if (found == fetches_.end()) return;

@@ -10,6 +10,7 @@
 #include <set>
 #include <utility>
 
+#include "broker/base/indexed_map.h"
 #include "model/check/checker.h"
 #include "model/state/by_partition.h"
 
@@ -37,7 +38,7 @@ class LeaderReads final : public PropertyChecker {
 
   const std::set<int32_t> nearby_readers_;  // nodes
   ByPartition<Seen> seen_;
-  std::map<EventId, Seen> fetches_;  // unanswered
+  IndexedMap<EventId, Seen> fetches_;  // unanswered
 };
 
 }  // namespace faultline::check

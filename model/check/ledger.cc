@@ -15,11 +15,8 @@ void FaultLedger::on_event(const sim::EventView& event) {
 }
 
 FaultLedger::Partition& FaultLedger::partition(const std::string& topic, int32_t number) {
-  auto*& recent = recent_[static_cast<uint32_t>(number) % recent_.size()];
-  const bool is_it =
-      recent != nullptr && recent->first.second == number && recent->first.first == topic;
-  if (!is_it) recent = &*partitions_.try_emplace({topic, number}).first;
-  return recent->second;
+  const auto found = partitions_.find(PartitionName{topic, number});
+  return found != partitions_.end() ? found->second : partitions_[{topic, number}];
 }
 
 void FaultLedger::handle(const EventHeader& header, const history::LogAppended& event) {
@@ -100,7 +97,6 @@ void FaultLedger::handle(const EventHeader& header, const history::LogDeleted& e
   Partition& partition = this->partition(event.topic, event.partition);
   partition.copies.erase(header.node);
   if (!partition.copies.empty()) return;
-  recent_ = {};
   partitions_.erase({event.topic, event.partition});
 }
 
@@ -123,9 +119,9 @@ void FaultLedger::handle(const EventHeader& header, const history::DiskDamaged&)
 }
 
 FaultLedger::Copy& FaultLedger::copy_of(Partition& partition, int32_t node) {
-  const auto [copy, is_new] = partition.copies.try_emplace(node);
-  if (is_new) copy->second.made = copy->second.opened = blow_count_;
-  return copy->second;
+  if (!partition.copies.contains(node))
+    partition.copies[node] = {.made = blow_count_, .opened = blow_count_};
+  return partition.copies[node];
 }
 
 bool FaultLedger::was_hit(int32_t node, const Copy& copy) const {
@@ -155,7 +151,7 @@ void FaultLedger::shorten(const EventHeader& header, const Key& key, Offset end)
 
 void FaultLedger::lose(const EventHeader& header, const Key& key, Partition& partition,
                        Offset from) {
-  if (deleted_.contains(key.first)) return;  // the deletion was requested
+  if (deleted_.contains(key.topic)) return;  // the deletion was requested
   const uint64_t last_blow = blows_[header.node].any;
   const bool is_silent = std::ranges::any_of(partition.copies, [&](const auto& each) {
     const auto& [node, copy] = each;
@@ -177,7 +173,7 @@ void FaultLedger::lose(const EventHeader& header, const Key& key, Partition& par
       report_.lost_silent += is_silent ? count : 0;
       if (report_.losses.size() < LedgerReport::kLossesMax)
         report_.losses.push_back(
-            {key.first, key.second, begin, end, header.time_ns, header.id, is_silent});
+            {key.topic, key.partition, begin, end, header.time_ns, header.id, is_silent});
     }
     if (!is_all) break;
   }

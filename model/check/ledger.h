@@ -14,9 +14,11 @@
 #include <vector>
 
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 #include "broker/history/machines.h"
 #include "broker/history/operations.h"
 #include "broker/history/records.h"
+#include "model/state/by_node.h"
 #include "sim/trace/recorder.h"
 
 namespace faultline::check {
@@ -75,11 +77,11 @@ class FaultLedger final : public sim::EventObserver {
     Offset end = 0;
   };
   struct Partition {
-    std::map<int32_t, Copy> copies;
+    ByNode<Copy> copies;
     std::vector<Range> acked;  // in order, disjoint, not touching
     Offset log_start = 0;      // records below it were deleted by policy
   };
-  using Key = std::pair<std::string, int32_t>;
+  using Key = TopicPartition;
 
   void handle(const EventHeader& header, const history::LogAppended& event);
   void handle(const EventHeader& header, const history::LogFlushed& event);
@@ -108,9 +110,7 @@ class FaultLedger final : public sim::EventObserver {
   Partition& partition(const std::string& topic, int32_t number);
   const Partition* find(const std::string& topic, int32_t partition) const;
 
-  std::map<Key, Partition> partitions_;
-  // Cache of the latest lookups, by the partition's index.
-  std::array<std::pair<const Key, Partition>*, 8> recent_{};
+  IndexedMap<Key, Partition> partitions_;
   std::map<int32_t, Blows> blows_;  // by node
   // Topics whose deletion was requested. If such a topic is created again automatically, no
   // plan has counted its copies.

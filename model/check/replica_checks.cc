@@ -3,6 +3,7 @@
 #include "model/check/replica_checks.h"
 
 #include <algorithm>
+#include <charconv>
 #include <limits>
 #include <utility>
 
@@ -37,6 +38,7 @@ ReplicaHistory& ReplicaChecks::copies_of(const auto& event) {
   const PartitionState& state = cluster().at(event);
   ReplicaHistory*& known = index_[state];
   if (known == nullptr) known = &partitions_.try_emplace(state.name, state).first->second;
+  neglect_->watch(*known);
   return *known;
 }
 
@@ -123,9 +125,13 @@ void ReplicaChecks::on(const Moment&, const history::OperationAsked& event) {
 
 void ReplicaChecks::each_copy_in(const std::string& path, auto&& change) {
   if (!path.ends_with(".log")) return;
-  const std::string whole = "/" + path;
-  for (auto& [id, partition] : partitions_)
-    if (whole.contains("/" + id.to_string() + "/")) change(partition);
+  std::string_view folder = std::string_view(path).substr(0, path.rfind('/'));
+  folder.remove_prefix(folder.rfind('/') + 1);
+  const size_t dash = folder.rfind('-');
+  PartitionName name{folder.substr(0, dash), -1};
+  std::from_chars(folder.data() + (dash + 1), folder.data() + folder.size(), name.partition);
+  const auto found = partitions_.find(name);
+  if (found != partitions_.end() && found->first.to_string() == folder) change(found->second);
 }
 
 void ReplicaChecks::on(const Moment& moment, const history::DiskLost& event) {
@@ -155,7 +161,7 @@ void ReplicaChecks::on(const Moment& moment, const history::BrokerAcked& event) 
 }
 
 void ReplicaChecks::on(const Moment& moment, const history::WatermarkMoved& event) {
-  const TopicPartition id{event.topic, event.partition};
+  const TopicPartition& id = cluster().at(event).name;
   ReplicaHistory& partition = copies_of(event);
   partition.learn_watermark(moment.header.node, event.offset);
   judge_agreement(moment, event, partition);
@@ -203,7 +209,7 @@ void ReplicaChecks::judge_candidates(const Moment& moment, const TopicPartition&
 
 void ReplicaChecks::on(const Moment& moment, const Applied<history::PartitionDecided>& decided) {
   const history::PartitionDecided& event = decided.event;
-  const TopicPartition id{event.topic, event.partition};
+  const TopicPartition& id = cluster().at(event).name;
   ReplicaHistory& partition = copies_of(event);
   const history::PartitionDecided& before = partition.state.decided_before;
   // Whether a new leader has everything is judged when it begins to lead.
@@ -215,7 +221,7 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::PartitionDec
 
 void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>& began) {
   const history::LeaderBegan& event = began.event;
-  const TopicPartition id{event.topic, event.partition};
+  const TopicPartition& id = cluster().at(event).name;
   ReplicaHistory& partition = copies_of(event);
   const int32_t node = moment.header.node;
   leadership_.count_check();
@@ -259,7 +265,7 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>
 
 void ReplicaChecks::on(const Moment& moment, const history::Polled& event) {
   if (event.records.empty()) return;
-  const TopicPartition id{event.topic, event.partition};
+  const TopicPartition& id = cluster().at(event).name;
   const Offset last = event.records.back().offset;
   visibility_.count_check();
   const Offset watermark = std::min(event.high_watermark, copies_of(event).watermark_max);

@@ -45,7 +45,7 @@ class ReplicaChecks final : public Checker {
   void on(const Moment& moment, const history::NodeStopped&) { doubt(moment.header.node); }
 
   // The partitions of the cluster, by name.
-  const std::map<TopicPartition, ReplicaHistory>& partitions() const { return partitions_; }
+  const IndexedMap<TopicPartition, ReplicaHistory>& partitions() const { return partitions_; }
   std::vector<PropertyResult> results() override;
 
  private:
@@ -63,7 +63,7 @@ class ReplicaChecks final : public Checker {
                          const ReplicaHistory& partition);
 
   const bool has_unclean_elections_;
-  std::map<TopicPartition, ReplicaHistory> partitions_;
+  IndexedMap<TopicPartition, ReplicaHistory> partitions_;
   ByPartition<ReplicaHistory*> index_;
   std::set<std::string> altered_min_isr_;  // topics
   std::unique_ptr<AvailabilityChecks> neglect_;

@@ -22,7 +22,7 @@ struct ServiceSources {
   const AvailabilityFacts& facts;
   const GroupPace& pace;
   const Reachability& reach;
-  const std::map<TopicPartition, ReplicaHistory>& partitions;
+  const IndexedMap<TopicPartition, ReplicaHistory>& partitions;
   const OpenTransactions& transactions;
 };
 

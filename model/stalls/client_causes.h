@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "broker/base/indexed_map.h"
 #include "model/stalls/cluster_causes.h"
 #include "model/state/open_transactions.h"
 
@@ -77,7 +78,7 @@ class ClientCauses : public ClusterReader {
   const ClusterCauses& causes_;
   const Reachability& reach_;
   const OpenTransactions& transactions_;
-  std::map<int32_t, Member> members_;                     // all clients, by node
+  IndexedMap<int32_t, Member> members_;                   // all clients, by node
   std::map<int32_t, std::pair<int64_t, Cause>> denials_;  // the latest with its time, by client
   int64_t now_ns_ = 0;
 };

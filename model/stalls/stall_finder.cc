@@ -38,6 +38,8 @@ StallFinder::StallFinder(const EventBus& bus, const Setup& setup, ClientCauses& 
   for (const auto& [node, client] : setup.clients) {
     Party* const own = &(parties_[client.name] = {client.name, {node}});
     by_node_[node] = {own, own};
+    for (const std::string& topic : client.topics) readers_[topic].insert(node);
+    for (const TopicPartition& id : client.partitions) readers_["=" + id.to_string()].insert(node);
     if (client.group.empty() || !client.partitions.empty()) continue;
     Party& group = parties_["group " + client.group];
     group.name = "group " + client.group;
@@ -55,11 +57,13 @@ StallFinder::Party* StallFinder::party_of(int32_t node, Activity activity) {
 
 StallFinder::Line& StallFinder::line_of(Party& party, Activity activity,
                                         const PartitionState* partition) {
-  std::vector<Line*>& known = partition == nullptr ? other_lines_ : logs_[*partition].lines;
+  std::vector<Line*>& known = partition == nullptr ? party.other_lines : logs_[*partition].lines;
   for (Line* const each : known)
     if (each->party == &party && each->activity == activity) return *each;
   lines_.push_back(
       {&party, partition, activity, partition == nullptr || activity == Activity::kReads});
+  lines_.back().number = lines_.size() - 1;
+  party.lines.push_back(&lines_.back());
   return *known.emplace_back(&lines_.back());
 }
 
@@ -70,8 +74,10 @@ StallFinder::Line* StallFinder::line_of(const Moment& moment, Activity activity,
   return party == nullptr ? nullptr : &line_of(*party, activity, partition);
 }
 
-void StallFinder::begin(Line* line) const {
-  if (line != nullptr && line->since_ns < 0) line->since_ns = line->sign_ns = now_ns_;
+void StallFinder::begin(Line* line, int64_t after_ns) {
+  if (line == nullptr || line->since_ns >= 0) return;
+  line->since_ns = line->sign_ns = now_ns_ + after_ns;
+  if (!std::exchange(line->is_listed, true)) waiting_.push_back(line->number);
 }
 
 void StallFinder::end(Line* line, bool is_served) {
@@ -134,8 +140,13 @@ void StallFinder::on(const Moment& moment, const TimePassed&) {
   std::vector<std::pair<Line*, Cause>> waits;
   // Batches share requests and the buffer, and a processor reads on only when it has written.
   std::map<int32_t, Cause> blocked;  // by client
-  for (Line& line : lines_) {
-    if (line.since_ns < 0) continue;
+  std::erase_if(waiting_, [&](size_t number) {
+    lines_[number].is_listed = lines_[number].since_ns >= 0;
+    return !lines_[number].is_listed;
+  });
+  std::ranges::sort(waiting_);
+  for (const size_t number : waiting_) {
+    Line& line = lines_[number];
     if (line.activity == Activity::kReads) lag += logs_[*line.partition].end - line.position;
     if (now_ns_ - line.since_ns < kLookEveryNs) continue;
     const Cause& cause = waits.emplace_back(&line, cause_of(line)).second;
@@ -211,8 +222,8 @@ void StallFinder::on(const Moment& moment, const history::ClientStarted&) {
   party->wanting.insert(moment.header.node);
   if (!setup_.clients.at(moment.header.node).writes.empty())
     return begin(line_of(moment, Activity::kWrites));
-  for (Line& line : lines_)
-    if (line.party == party && line.activity == Activity::kReads) advance(line, 0);
+  for (Line* const line : party->lines)
+    if (line->activity == Activity::kReads) advance(*line, 0);
 }
 
 void StallFinder::on(const Moment& moment, const history::ClientStopped&) {
@@ -220,16 +231,17 @@ void StallFinder::on(const Moment& moment, const history::ClientStopped&) {
   if (party == nullptr) return;
   on(moment, history::NodeCrashed{});
   party->wanting.erase(moment.header.node);
-  for (Line& line : lines_)
-    if (line.party == party && party->wanting.empty()) end(&line, /*is_served=*/false);
+  if (!party->wanting.empty()) return;
+  for (Line* const line : party->lines) end(line, /*is_served=*/false);
 }
 
 void StallFinder::on(const Moment& moment, const history::NodeCrashed&) {
   const Party* const party = party_of(moment.header.node, Activity::kWrites);
-  for (Line& line : lines_) {
-    if (line.party != party || line.activity != Activity::kWrites) continue;
-    end(&line, /*is_served=*/false);
-    line.pending = 0;
+  if (party == nullptr) return;
+  for (Line* const line : party->lines) {
+    if (line->activity != Activity::kWrites) continue;
+    end(line, /*is_served=*/false);
+    line->pending = 0;
   }
 }
 
@@ -314,11 +326,11 @@ void StallFinder::grow(const PartitionState& partition, Offset end) {
   if (end <= log.end || deleted_.contains(partition.name.topic)) return;
   log.end = end;
   if (!std::exchange(log.has_readers, true))
-    for (const auto& [node, client] : setup_.clients)
-      if (std::ranges::count(client.topics, partition.name.topic) > 0 ||
-          std::ranges::count(client.partitions, partition.name) > 0)
-        line_of(*party_of(node, Activity::kReads), Activity::kReads, &partition).needs_proof =
-            false;
+    for (const std::string& name : {partition.name.topic, "=" + partition.name.to_string()})
+      if (readers_.contains(name))
+        for (const int32_t node : readers_[name])
+          line_of(*party_of(node, Activity::kReads), Activity::kReads, &partition).needs_proof =
+              false;
   for (Line* const line : log.lines)
     if (line->activity == Activity::kReads) advance(*line, 0);
 }
@@ -406,8 +418,7 @@ void StallFinder::read(const Moment& moment, const PartitionState& partition, Of
     // Without a coordinator, a client does not even send the commit that is due.
     const int64_t interval_ns = setup_.clients.at(moment.header.node).commit_interval_ns;
     if (interval_ns == 0 && !party->has_committed) return;
-    Line& commits = line_of(*party, Activity::kCommits, nullptr);
-    if (commits.since_ns < 0) commits.since_ns = commits.sign_ns = now_ns_ + interval_ns;
+    begin(&line_of(*party, Activity::kCommits, nullptr), interval_ns);
   }
 }
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "broker/base/indexed_map.h"
 #include "model/stalls/client_causes.h"
 #include "model/stalls/timeline.h"
 #include "model/state/by_partition.h"
@@ -54,6 +55,7 @@ class StallFinder : public ClusterReader {
   const Timeline& timeline() const { return timeline_; }
 
  private:
+  struct Line;
   // A producer, a group, or a consumer that reads alone.
   struct Party {
     std::string name;
@@ -61,6 +63,8 @@ class StallFinder : public ClusterReader {
     std::set<int32_t>
         wanting{};  // those that have started and not stopped, even if they have crashed
     bool has_committed = false;
+    std::vector<Line*> lines{};
+    std::vector<Line*> other_lines{};  // those without a partition
   };
   // One activity of a party in one partition, or in none.
   struct Line {
@@ -74,7 +78,9 @@ class StallFinder : public ClusterReader {
     Offset position = 0;    // after the newest record that has been read
     int64_t since_ns = -1;  // -1: it does not wait
     int64_t sign_ns = 0;    // when it was last known to wait
-    Stall stall{};          // the causes and refusals of this wait
+    size_t number = 0;
+    bool is_listed = false;  // in waiting_
+    Stall stall{};           // the causes and refusals of this wait
   };
   struct Log {
     Offset end = 0;  // of the acked records
@@ -89,7 +95,7 @@ class StallFinder : public ClusterReader {
   void grow(const PartitionState& partition, Offset end);
   void advance(Line& line, Offset position);
   void read(const Moment& moment, const PartitionState& partition, Offset end);
-  void begin(Line* line) const;
+  void begin(Line* line, int64_t after_ns = 0);
   void end(Line* line, bool is_served = true);
   void keep(const Line& line, bool is_served, std::vector<Stall>& stalls) const;
   void refuse(const Moment& moment, Line& line, std::string_view error, uint64_t& count);
@@ -101,12 +107,14 @@ class StallFinder : public ClusterReader {
   const EventBus& bus_;
   const Setup& setup_;
   ClientCauses& causes_;
-  std::map<std::string, Party> parties_;              // by name
-  std::map<int32_t, std::array<Party*, 2>> by_node_;  // as a writer, and as a reader
+  std::map<std::string, Party> parties_;                // by name
+  IndexedMap<int32_t, std::array<Party*, 2>> by_node_;  // as a writer, and as a reader
   std::deque<Line> lines_;
   ByPartition<Log> logs_;
-  std::vector<Line*> other_lines_;  // without a partition
-  std::set<std::string> deleted_;   // topics
+  std::vector<size_t> waiting_;  // the lines that have waited since the last look
+  std::map<std::string, std::set<int32_t>>
+      readers_;                    // by topic, or by assigned partition after "="
+  std::set<std::string> deleted_;  // topics
   std::vector<Stall> stalls_;
   // By activity: the latest progress of any party, and the long times without any.
   std::array<int64_t, 3> progress_ns_{};

@@ -186,15 +186,10 @@ void ClientHistory::expect_send(uint64_t digest) {
 }
 
 ReaderHistory& ClientHistory::reader(const Moment& moment, const TopicPartition& partition) {
-  auto*& recent =
-      recent_readers_[static_cast<uint32_t>(partition.partition) % recent_readers_.size()];
-  const ReaderKey* const key = recent == nullptr ? nullptr : &recent->first;
-  const bool is_it = key != nullptr && std::get<0>(*key) == moment.header.node &&
-                     std::get<1>(*key) == moment.header.entity && std::get<2>(*key) == partition;
-  if (is_it) return recent->second;
-  recent = &*readers_.try_emplace({moment.header.node, moment.header.entity, partition}).first;
-  ReaderHistory& reader = recent->second;
-  if (reader.number == 0) reader.number = ++reader_count_;
+  const auto key = std::tie(moment.header.node, moment.header.entity, partition);
+  if (const auto found = readers_.find(key); found != readers_.end()) return found->second;
+  ReaderHistory& reader = readers_[key];
+  reader.number = ++reader_count_;
   return reader;
 }
 

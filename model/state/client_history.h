@@ -14,8 +14,10 @@
 #include <utility>
 #include <vector>
 
+#include "broker/base/indexed_map.h"
 #include "model/state/alike_sends.h"
 #include "model/state/partition_history.h"
+#include "model/state/sequence.h"
 
 namespace faultline::check {
 
@@ -53,7 +55,7 @@ struct ReaderHistory {
   Offset contiguous_from = -1;   // the reader has skipped nothing since this offset
   int64_t begun_ns = INT64_MAX;  // when it began to read the whole partition; INT64_MAX: unknown
   std::vector<std::pair<Offset, Offset>> unanswered;  // [from, end) that it stopped waiting for
-  std::deque<FetchInFlight> fetches;
+  Sequence<FetchInFlight> fetches;
 };
 
 // Returns the offsets of acked records that a reader of the whole partition did not find, although
@@ -157,13 +159,11 @@ class ClientHistory {
   uint64_t counts_[4] = {};
   uint32_t producer_count_ = 0;
   uint32_t reader_count_ = 0;
-  std::map<ClientKey, Producer> producers_;
+  IndexedMap<ClientKey, Producer> producers_;
   DigestIndex by_digest_;
   AlikeSends alike_;
   using ReaderKey = std::tuple<int32_t, uint64_t, TopicPartition>;  // (node, entity, partition)
-  std::map<ReaderKey, ReaderHistory> readers_;                      // never erased
-  // Cache of the latest lookups, by the partition's index.
-  std::array<std::pair<const ReaderKey, ReaderHistory>*, 8> recent_readers_{};
+  IndexedMap<ReaderKey, ReaderHistory> readers_;                    // never erased
 };
 
 }  // namespace faultline::check

@@ -96,15 +96,14 @@ void ClusterState::read(const sim::EventView& event) {
 }
 
 PartitionState& ClusterState::find(const std::string& topic, int32_t partition) const {
-  PartitionState*& known = index_[topic][partition];
-  if (known == nullptr) {
+  auto found = partitions_.find(PartitionName{topic, partition});
+  if (found == partitions_.end()) {
     const TopicPartition name{topic, partition};
     const auto number = static_cast<uint32_t>(partitions_.size());
-    known =
-        &partitions_.emplace(name, PartitionState{.name = name, .number = number}).first->second;
+    found = partitions_.try_emplace(name, PartitionState{.name = name, .number = number}).first;
   }
-  last_ = known;
-  return *known;
+  last_ = &found->second;
+  return *last_;
 }
 
 const NodeState& ClusterState::node(int32_t node) const {

@@ -7,10 +7,11 @@
 #include <ranges>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 
+#include "broker/base/indexed_map.h"
 #include "broker/history/replicas.h"
+#include "model/state/by_node.h"
 #include "sim/trace/event_log.h"
 
 namespace faultline::check {
@@ -55,7 +56,7 @@ struct PartitionState {
   uint32_t number = 0;  // from 0, in the order of the first mention
 
   std::map<LeaderEpoch, Leadership> epochs{};  // the first node that began each
-  std::map<int32_t, Term> terms{};             // by node
+  ByNode<Term> terms{};                        // by node
   int32_t led_before = -1;                     // leader() before the latest node began
   uint64_t claim_changes = 0;                  // how often a node began or ceased to claim it
 
@@ -112,10 +113,9 @@ class ClusterState {
   struct Update;
   PartitionState& find(const std::string& topic, int32_t partition) const;
 
-  mutable std::map<TopicPartition, PartitionState> partitions_;
-  mutable std::unordered_map<std::string, std::unordered_map<int32_t, PartitionState*>> index_;
+  mutable IndexedMap<TopicPartition, PartitionState> partitions_;
   mutable PartitionState* last_ = nullptr;  // many subscribers ask about the same event
-  std::map<int32_t, NodeState> nodes_;
+  IndexedMap<int32_t, NodeState> nodes_;
   std::map<std::string, int64_t> deletions_ns_;  // by topic: the latest request
   Leadership controller_;
 };

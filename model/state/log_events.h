@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "broker/base/indexed_map.h"
 #include "model/state/event_bus.h"
 #include "model/state/partition_histories.h"
 
@@ -52,7 +53,7 @@ class LogEvents {
   const bool is_cluster_;
   PartitionHistories copies_{bus_.cluster()};  // in a cluster: the log of each replica
   std::set<int32_t> nodes_;                    // that have logs
-  std::map<std::pair<int32_t, std::string>, PartitionHistory*> directories_;  // by node and path
+  IndexedMap<std::pair<int32_t, std::string>, PartitionHistory*> directories_;  // by node and path
   uint64_t offsets_reused_ = 0;
 };
 

@@ -30,8 +30,9 @@ class PartitionHistories {
   }
   // Returns null if no event has mentioned the log.
   const PartitionHistory* find(const TopicPartition& name, int32_t node = kCluster) const {
-    const auto found = histories_.find({node, name});
-    return found == histories_.end() ? nullptr : &found->second;
+    const auto& logs = index_[cluster_.at(name)];
+    const auto found = logs.find(node);
+    return found == logs.end() ? nullptr : found->second;
   }
 
   size_t size() const { return histories_.size(); }
@@ -41,7 +42,7 @@ class PartitionHistories {
  private:
   const ClusterState& cluster_;
   std::map<std::pair<int32_t, TopicPartition>, PartitionHistory> histories_;
-  ByPartition<std::map<int32_t, PartitionHistory*>> index_;  // by node
+  mutable ByPartition<ByNode<PartitionHistory*>> index_;
 };
 
 }  // namespace faultline::check

@@ -29,10 +29,7 @@ Subject PartitionHistory::subject(Offset from, Offset end) const {
 
 void PartitionHistory::extend_to(Offset end) {
   // Checkers report absurd offsets; here they are ignored.
-  if (end > end_ && end - end_ <= kStepMax) {
-    slots_.resize(slots_.size() + static_cast<size_t>(end - end_));
-    end_ = end;
-  }
+  if (end > end_ && end - end_ <= kStepMax) end_ = end;
   end_max_ = std::max(end_max_, end_);
 }
 
@@ -68,19 +65,16 @@ const Removal* PartitionHistory::remove(const Moment& moment, Offset from) {
 
 const Removal* PartitionHistory::remove_known(const Moment& moment, Offset from) {
   if (from >= end_) return nullptr;
-  Removal& removed = removed_.emplace_back();
+  Removal& removed = removed_.push_back({});
   removed.from = from;
-  const auto first = slots_.begin() + static_cast<ptrdiff_t>(from - slots_from_);
-  removed.slots.assign(first, slots_.end());
+  removed.slots = slots_.take_from(static_cast<size_t>(from - slots_from_));
+  removed.slots.resize(static_cast<size_t>(end_ - from));
   removed.incarnation = incarnation_++;
   removed.place = moment.place;
   removed.causes = causes_;
-  slots_.erase(first, slots_.end());
   end_ = from;
   acked_end_ = std::min(acked_end_, end_);
-  const auto first_batch = batches_.begin() + static_cast<ptrdiff_t>(batch_index(from));
-  removed.batches.assign(first_batch, batches_.end());
-  batches_.erase(first_batch, batches_.end());
+  removed.batches = batches_.take_from(batch_index(from));
   LossCauses& now = causes_;
   now.flushed_end = std::min(now.flushed_end, end_);
   if (now.dropped_from >= end_) now.dropped_from = kNoOffset;
@@ -135,26 +129,23 @@ void PartitionHistory::on_start_moved(Offset start_offset) {
   told_start_ = start_offset;
   extend_to(start_offset);  // a replica that lacks too much restarts at a later offset
   start_ = std::max(start_, std::min(start_offset, end_));
-  while (slots_from_ < start_ && !slots_.empty()) {
-    slots_.pop_front();
-    ++slots_from_;
-  }
+  for (; slots_from_ < start_ && !slots_.empty(); ++slots_from_) slots_.pop_front();
+  slots_from_ = std::max(slots_from_, start_);
   while (!batches_.empty() && batches_.front().batch.last_offset < start_) batches_.pop_front();
 }
 
 void PartitionHistory::on_compacted(const history::LogCompacted& event) {
   compacted_end_ = std::max(compacted_end_, event.end_offset);
   if (batches_.empty() || event.left.size() != event.bytes.size()) return;
-  const auto first = batches_.begin() + static_cast<ptrdiff_t>(batch_index(event.start_offset));
-  const auto last = batches_.begin() + static_cast<ptrdiff_t>(batch_index(event.end_offset));
-  std::vector<StoredBatch> left;
+  const size_t first = batch_index(event.start_offset);
+  const auto behind = batches_.take_from(std::max(first, batch_index(event.end_offset)));
+  while (batches_.size() > first) batches_.pop_back();
   int64_t position = 0;
   for (size_t i = 0; i < event.left.size(); ++i) {
-    left.push_back({event.left[i], event.start_offset, position, event.bytes[i]});
+    batches_.push_back({event.left[i], event.start_offset, position, event.bytes[i]});
     position += event.bytes[i];
   }
-  const auto behind = batches_.erase(first, std::max(first, last));
-  batches_.insert(behind, left.begin(), left.end());
+  for (const StoredBatch& each : behind) batches_.push_back(each);
 }
 
 void PartitionHistory::on_deleted(const Moment& moment) {
@@ -185,7 +176,7 @@ void PartitionHistory::on_broker_acked(const Moment& moment, const history::Brok
 void PartitionHistory::on_late_ack(const Moment& moment, const history::BrokerAcked& event) {
   if (event.last_offset < event.base_offset || event.last_offset - event.base_offset > kStepMax)
     return;
-  Removal& late = removed_.emplace_back();
+  Removal& late = removed_.push_back({});
   late.from = event.base_offset;
   late.slots.resize(static_cast<size_t>(event.last_offset - event.base_offset + 1));
   for (Slot& slot : late.slots) {
@@ -248,16 +239,21 @@ Slot* PartitionHistory::slot(Offset offset) {
     if (has_log() || offset - end_ >= kStepMax) return nullptr;
     extend_to(offset + 1);
   }
-  return &slots_[static_cast<size_t>(offset - slots_from_)];
+  const auto index = static_cast<size_t>(offset - slots_from_);
+  while (slots_.size() <= index) slots_.push_back({});
+  return &slots_[index];
 }
 
 const Slot* PartitionHistory::slot_at(Offset offset) const {
   if (offset < slots_from_ || offset < start_ || offset >= end_) return nullptr;
-  return &slots_[static_cast<size_t>(offset - slots_from_)];
+  static constexpr Slot kEmpty;
+  const auto index = static_cast<size_t>(offset - slots_from_);
+  return index < slots_.size() ? &slots_[index] : &kEmpty;
 }
 
 void PartitionHistory::add_removed_slots(Offset offset, uint64_t place, std::vector<Slot*>& slots) {
-  for (auto removed = removed_.rbegin(); removed != removed_.rend(); ++removed) {
+  for (size_t i = removed_.size(); i > 0; --i) {
+    Removal* const removed = &removed_[i - 1];
     if (removed->place < place) break;
     if (offset >= removed->from && offset < removed->end())
       slots.push_back(&removed->slots[static_cast<size_t>(offset - removed->from)]);

@@ -7,7 +7,6 @@
 // that were under way may still refer to it.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -19,6 +18,7 @@
 #include "broker/history/records.h"
 #include "model/state/cluster_state.h"
 #include "model/state/moment.h"
+#include "model/state/sequence.h"
 #include "model/state/subject.h"
 
 namespace faultline::check {
@@ -31,8 +31,9 @@ constexpr Offset next_offset(Offset offset) { return offset == INT64_MAX ? offse
 
 // One offset in one incarnation.
 struct Slot {
-  bool has_digest = false;
   uint64_t digest = 0;
+  uint32_t reader = 0;  // the number of its latest reader; 0: none
+  bool has_digest = false;
   bool promises_flush = false;
   bool is_only_leaders = false;  // acked with acks=1, while others were in sync
   bool is_client_acked = false;
@@ -41,7 +42,6 @@ struct Slot {
   EventId client_ack = 0;
   int64_t acked_ns = 0;  // true time of the first ack that was seen
   EventId read = 0;      // the latest Polled event with this record
-  uint32_t reader = 0;   // the number of its reader; 0: none
 };
 
 // External causes that can explain the losses of a log.
@@ -132,7 +132,7 @@ class PartitionHistory {
   // One past the highest offset acked to a client in this incarnation.
   Offset acked_end() const { return acked_end_; }
   const LossCauses& causes() const { return causes_; }
-  const std::deque<StoredBatch>& batches() const { return batches_; }
+  const Sequence<StoredBatch>& batches() const { return batches_; }
   // Returns the index in batches() of the batch that holds `offset`, or of the next one.
   size_t batch_index(Offset offset) const;
   // Returns null if the log does not hold the offset. If no event of the log was seen, any offset
@@ -143,7 +143,7 @@ class PartitionHistory {
   Offset kept_end(const history::LogRecovered& event) const;
   // Appends to `slots` the slots of `offset` that were removed at `place` or later, newest first.
   void add_removed_slots(Offset offset, uint64_t place, std::vector<Slot*>& slots);
-  const std::deque<Removal>& removals() const { return removed_; }
+  const Sequence<Removal>& removals() const { return removed_; }
   // Returns the removal that contains this slot of `offset`; null if the log still holds it.
   const Removal* removal_of(Offset offset, const Slot* slot) const;
 
@@ -167,11 +167,11 @@ class PartitionHistory {
   LossCauses causes_;
   std::map<std::string, Offset> files_;
   Offset file_ = 0;
-  std::deque<StoredBatch> batches_;
+  Sequence<StoredBatch> batches_;
   mutable size_t asked_for_ = 0;  // the latest result of batch_index()
   Offset slots_from_ = 0;
-  std::deque<Slot> slots_;  // [slots_from_, end_)
-  std::deque<Removal> removed_;
+  Sequence<Slot> slots_;  // from slots_from_ up to the last one that is not empty
+  Sequence<Removal> removed_;
 };
 
 }  // namespace faultline::check

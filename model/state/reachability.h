@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "broker/base/indexed_map.h"
 #include "model/state/disturbance.h"
 #include "model/state/event_bus.h"
 
@@ -84,7 +85,7 @@ class Reachability : public ClusterReader {
   std::vector<int32_t> controllers_;
   const bool has_fixed_voters_;
   std::vector<Disturbance> disturbances_;
-  std::map<std::pair<int32_t, int32_t>, Place> places_;
+  IndexedMap<std::pair<int32_t, int32_t>, Place> places_;
   std::vector<SeenFault> faults_;
   int64_t unnoticed_ns_ = 0;
 };

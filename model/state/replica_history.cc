@@ -12,10 +12,14 @@ using history::Batch;
 // Returns the batch that holds `offset`, or the next one.
 template <class Batches>
 auto at_offset(Batches& batches, Offset offset) {
-  return std::ranges::lower_bound(batches, offset, {}, &Batch::last_offset);
+  // Nearly all searches are for one of the last batches.
+  auto end = batches.end();
+  for (int step = 0; step < 3; ++step, --end)
+    if (end == batches.begin() || (end - 1)->last_offset < offset) return end;
+  return std::ranges::lower_bound(batches.begin(), end, offset, {}, &Batch::last_offset);
 }
 
-void cut_batches(std::deque<Batch>& batches, Offset end) {
+void cut_batches(ReplicaHistory::Batches& batches, Offset end) {
   while (!batches.empty() && batches.back().last_offset >= end) batches.pop_back();
 }
 
@@ -111,10 +115,11 @@ void ReplicaHistory::suspect(int32_t node) {
 }
 
 void ReplicaHistory::recover(int32_t node, bool is_clean) {
-  const auto ended = ended_.extract(node);
-  if (ended.empty()) return;   // the log opens for the first time
+  if (!ended_.contains(node)) return;  // the log opens for the first time
+  const bool was_in_doubt = ended_[node];
+  ended_.erase(node);
   if (!is_clean) doubt(node);  // the controllers may have put it back in sync meanwhile
-  if (is_clean && !ended.mapped()) trust(node);
+  if (is_clean && !was_in_doubt) trust(node);
 }
 
 void ReplicaHistory::forget(int32_t node) {

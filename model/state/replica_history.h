@@ -3,7 +3,6 @@
 // committed. It does not know the properties: replica_checks.h judges.
 #pragma once
 
-#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,13 +12,15 @@
 #include "broker/history/compaction.h"
 #include "broker/history/log.h"
 #include "broker/history/replicas.h"
+#include "model/state/by_node.h"
 #include "model/state/cluster_state.h"
+#include "model/state/sequence.h"
 
 namespace faultline::check {
 
 class ReplicaHistory {
  public:
-  using Batches = std::deque<history::Batch>;  // in order, perhaps without the oldest
+  using Batches = Sequence<history::Batch>;  // in order, perhaps without the oldest
 
   explicit ReplicaHistory(const PartitionState& partition) : state(partition) {}
 
@@ -78,24 +79,24 @@ class ReplicaHistory {
   bool has_new_disk(int32_t node) const { return new_disks_.contains(node); }
 
   const PartitionState& state;
-  std::map<int32_t, Offset> starts;  // by node; only for logs that have lost their head
-  int32_t min_in_sync = 1;           // copies that acks=all guarantees
-  Offset watermark_max = 0;          // the highest of any leader
-  Offset start_max = 0;              // the highest of any leader, or of a log cut by retention
-  bool has_lost = false;             // the latest leader lacked committed records when it began
-  bool is_loss_permitted = false;    // of that
+  ByNode<Offset> starts;           // by node; only for logs that have lost their head
+  int32_t min_in_sync = 1;         // copies that acks=all guarantees
+  Offset watermark_max = 0;        // the highest of any leader
+  Offset start_max = 0;            // the highest of any leader, or of a log cut by retention
+  bool has_lost = false;           // the latest leader lacked committed records when it began
+  bool is_loss_permitted = false;  // of that
 
  private:
-  std::map<int32_t, Batches> logs_;       // by node
-  std::map<int32_t, Offset> watermarks_;  // by node
-  std::map<int32_t, Offset> compared_;    // by node: its log has been compared up to here
+  ByNode<Batches> logs_;       // by node
+  ByNode<Offset> watermarks_;  // by node
+  ByNode<Offset> compared_;    // by node: its log has been compared up to here
   std::map<std::pair<Offset, uint32_t>, history::Batch> originals_;  // by compacted offset and CRC
   Batches committed_;
   Offset committed_from_ = 0;  // older ones are forgotten
   Offset committed_end_ = 0;   // end of all of them, forgotten ones included
   std::set<int32_t> doubted_;
-  std::set<int32_t> new_disks_;    // nodes that have not caught up since they got a new disk
-  std::map<int32_t, bool> ended_;  // nodes whose process has ended: were they in doubt before?
+  std::set<int32_t> new_disks_;  // nodes that have not caught up since they got a new disk
+  ByNode<bool> ended_;           // nodes whose process has ended: were they in doubt before?
 };
 
 }  // namespace faultline::check

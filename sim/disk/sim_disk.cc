@@ -54,6 +54,8 @@ class SimDisk::SimFile final : public File {
     op.accept(disk_);
     request.offset = op.offset;
     request.bytes = op.bytes;
+    if (disk_.recent_ != nullptr)
+      for (Slice& bytes : request.bytes) disk_.recent_->share(bytes);
     disk_.schedule(request, disk_.speed_.write, 0, total_size(op.bytes), false);
   }
   void submit(Truncate& op) override {

@@ -11,11 +11,13 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "broker/env/clock.h"
 #include "broker/env/disk.h"
 #include "sim/disk/disk_core.h"
+#include "sim/disk/recent_writes.h"
 #include "sim/kernel/processor.h"
 #include "sim/kernel/quantiles.h"
 
@@ -41,6 +43,9 @@ class SimDisk final : public Disk, private OpOwner, private Probe {
 
   // Sets the clock for the modification times of files. The clock must outlive the disk.
   void set_clock(Clock& clock) { clock_ = &clock; }
+
+  // Lets the disks of a world share memory. `writes` must outlive the disk.
+  void share(RecentWrites& writes) { recent_ = &writes; }
 
   // --- Disk ---
   uint64_t free_bytes() override { return core_.free_bytes(kernel_.now()); }
@@ -126,10 +131,11 @@ class SimDisk final : public Disk, private OpOwner, private Probe {
   Kernel& kernel_;
   Processor& processor_;
   Clock* clock_ = nullptr;
+  RecentWrites* recent_ = nullptr;
   const int32_t node_;
   const DiskSpeed speed_;
   Instant device_free_{};
-  std::map<uint64_t, uint64_t> name_requests_;  // hash of a path -> requests
+  std::unordered_map<uint64_t, uint64_t> name_requests_;  // hash of a path -> requests
   DiskCore core_;
   std::vector<std::unique_ptr<Request>> requests_;  // grows to the largest number in use at a time
   std::vector<Request*> free_;

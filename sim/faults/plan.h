@@ -38,6 +38,14 @@ struct FaultSettings {
   LinkDirection direction = LinkDirection::kBoth;
   bool one_way = false;  // partition: only what the first group sends is lost
   bool hang = false;     // refuse connections: connection attempts hang instead
+  // Kill or power loss of an application: it waits for such a place in the program, such as "before
+  // the Produce to orders".
+  std::string place;
+  std::optional<Duration> within;  // after this time it strikes anywhere; not set: never
+
+  static constexpr std::string_view kAnyPlace = "any";
+  static constexpr std::string_view kNoPlace = "none";
+  bool waits_for_place() const { return !place.empty() && place != kNoPlace; }
 };
 
 struct PlannedFault : FaultSettings {
@@ -48,6 +56,9 @@ struct PlannedFault : FaultSettings {
   Instant at;        // true time
   Duration latency_p50, latency_p99;        // link slow: latency to add
   std::vector<std::vector<NodeId>> groups;  // partition; empty: isolates the node from all others
+
+  std::string struck;  // after the run: where a fault with a place has struck, and
+  Duration waited;     // how long after `at`
 
   bool waits_for_role() const { return !role.empty() && node.value < 0; }
 };

@@ -105,7 +105,7 @@ class GuestProgram final : public sim::Program {
   std::string start() {
     const auto random = [this] { return env_.random.next(stream_id("guest")); };
     const auto ticks = [this] { return static_cast<uint64_t>(system_->clock.monotonic_ns()) * 2; };
-    auto started = Tracer::start(options_.command, all_held_calls(options_.disk), {random, ticks});
+    auto started = Tracer::start(options_.command, all_held_calls(options_), {random, ticks});
     if (!started) return started.error().detail;
     tracer_ = std::move(*started);
     system_.emplace(env_, options_, *tracer_, observer_.get());
@@ -127,7 +127,7 @@ class GuestProgram final : public sim::Program {
   }
 
   Task<void> live(Thread* thread) {
-    while (!end_ && !thread->process.end_status) {
+    while (!end_ && !thread->process.end_status && !is_halted()) {
       if (!std::exchange(thread->keeps_turn, false)) system_->clock.show(tracer_->clocks());
       const Stop stop = tracer_->run(thread->real);
       const Duration reading = system_->clock.take_back(tracer_->clocks());
@@ -153,12 +153,17 @@ class GuestProgram final : public sim::Program {
   // Answers the thread's call. The thread resumes no earlier than `earliest`, or at once if it
   // keeps its turn. Returns false if the thread is over.
   Task<bool> serve(Thread* thread, Instant earliest) {
-    const AnsweredCall& call = *find_call(thread->call);
     const bool is_question = asks_about_path(thread->call.number);
     thread->path_questions = is_question ? thread->path_questions + 1 : 0;
     Caller caller{.system = *system_,
                   .thread = *thread,
                   .keeps_turn = is_question && thread->path_questions < kPathQuestionsMax};
+    const bool can_fail = options_.disk != nullptr && options_.disk->can_fail();
+    const AnsweredCall& call =
+        *find_call(thread->call, can_fail && caller.file_as<KernelFile>() != nullptr);
+    const auto effect = options_.reports_effects ? file_effect_of(caller) : std::nullopt;
+    if (effect) observer_->on_effect(*effect, /*is_after=*/false);
+    if (is_halted()) co_return false;
     int64_t result = 0;
     if (call.wait != nullptr)
       result = co_await call.wait(caller);
@@ -171,6 +176,8 @@ class GuestProgram final : public sim::Program {
     if (!thread->keeps_turn)
       system_->course.note(thread->id, thread->call.number, result, caller.digest);
     if (end_ || thread->process.end_status || result == kThreadIsOver) co_return false;
+    if (effect && result == kKernelDoesIt) result = caller.perform(caller.call());
+    if (effect && result == 0) observer_->on_effect(*effect, /*is_after=*/true);
     if (result == kInterrupted)
       tracer_->answer_interrupted(thread->real);
     else if (result != kKernelDoesIt)
@@ -182,6 +189,8 @@ class GuestProgram final : public sim::Program {
     const Result<void> yielded = co_await work_.sleep_until(std::max(next, earliest));
     co_return yielded.has_value();
   }
+
+  bool is_halted() const { return observer_ && observer_->is_halted(); }
 
   void list_call(const Thread& thread, const AnsweredCall& call, int64_t result) {
     const std::string text =

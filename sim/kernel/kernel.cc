@@ -79,7 +79,7 @@ Fiber& Kernel::pick_fiber() {
   if (candidates_.size() == 1) return *candidates_.front();
   const size_t index = chooser_->pick(candidates_);
   ASSERT_OP(index, <, candidates_.size());
-  choice_log_.push_back(candidates_[index]->id());
+  if (keeps_choices_) choice_log_.push_back(candidates_[index]->id());
   return *candidates_[index];
 }
 

@@ -64,6 +64,7 @@ class Kernel {
 
   // The ids of the fibers chosen so far, for all choices between two or more ready fibers.
   const std::vector<uint64_t>& choice_log() const { return choice_log_; }
+  void keep_no_choices() { keeps_choices_ = false; }
   bool is_replay_on_track() const { return chooser_->is_on_track(); }
   uint64_t resumes() const { return resumes_; }
   uint64_t events_fired() const { return events_fired_; }
@@ -82,6 +83,7 @@ class Kernel {
   uint64_t resumes_ = 0;
   uint64_t events_fired_ = 0;
   std::string stop_reason_;
+  bool keeps_choices_ = true;
   std::vector<uint64_t> choice_log_;
   std::vector<Fiber*> candidates_;  // scratch space of pick_fiber()
   TimingWheel wheel_;

@@ -15,10 +15,14 @@ namespace {
 // Time between two attempts to find the node with a role.
 constexpr Duration kRoleWait = milliseconds(50);
 
+// A program that has reached the place of a fault stands still. Meanwhile, what it has sent leaves.
+constexpr Duration kStrikeDelay = microseconds(20);
+
 bool is_disk_fault(FaultKind kind) { return traits(kind).target == FaultTarget::kDisk; }
 
-// The files that the fault may hit or, for a dead disk, its number.
+// The place of the fault, the files that it may hit or, for a dead disk, its number.
 std::string detail_of(const PlannedFault& fault, const Machine& machine) {
+  if (fault.waits_for_place()) return fault.struck;
   if (fault.kind != FaultKind::kDiskDeath) return fault.files;
   const auto disks = static_cast<int64_t>(machine.other_disks.size()) + 1;
   return std::to_string(fault.disk == 0 ? disks : std::min(fault.disk, disks));
@@ -47,7 +51,33 @@ void World::schedule(const FaultPlan& plan, Instant begin) {
 void World::add(const PlannedFault& fault, Instant begin) {
   faults_.push_back(std::make_unique<Active>(Active{.fault = fault}));
   Active* active = faults_.back().get();
-  begin_at(begin + (fault.at - Instant{}), *active);
+  const Instant time = begin + (fault.at - Instant{});
+  if (!fault.waits_for_place()) return begin_at(time, *active);
+  active->fault.struck.clear();
+  active->waits_from = time;
+  if (fault.within)
+    at(time + *fault.within, [this, active] {
+      if (std::exchange(active->waits_from, Instant::far_future()) != Instant::far_future() &&
+          !is_healed_)
+        this->begin(*active);
+    });
+}
+
+bool World::strike(NodeId node, const std::string& where,
+                   const std::function<bool(const PlannedFault&)>& fits) {
+  for (const std::unique_ptr<Active>& each : faults_) {
+    if (is_healed_ || each->fault.node != node || kernel_.now() < each->waits_from ||
+        !fits(each->fault))
+      continue;
+    each->waits_from = Instant::far_future();
+    each->fault.struck = where;
+    at(kernel_.now() + kStrikeDelay, [this, active = each.get()] {
+      if (is_healed_) active->fault.restart_after = Duration{};
+      begin(*active);
+    });
+    return true;
+  }
+  return false;
 }
 
 void World::begin_at(Instant time, Active& active) {

@@ -59,6 +59,9 @@ World::~World() {
 Machine& World::add_machine(const MachineConfig& config, Node::ProgramFactory program) {
   machines_.push_back(std::make_unique<Machine>(kernel_, fabric_, config));
   Machine& machine = *machines_.back();
+  by_id_.emplace(config.node.id, &machine);
+  machine.disk.share(recent_writes_);
+  for (const std::unique_ptr<SimDisk>& other : machine.other_disks) other->share(recent_writes_);
   machine.program = std::move(program);
   machine.node.set_on_exit([this, &machine] {
     emit(machine.node.probe(), 0, history::NodeStopped{.name = machine.node.name()});
@@ -76,9 +79,9 @@ Machine& World::add_machine(const MachineConfig& config, Node::ProgramFactory pr
 }
 
 Machine& World::find(NodeId id) const {
-  for (const std::unique_ptr<Machine>& machine : machines_)
-    if (machine->node.id() == id) return *machine;
-  UNREACHABLE();
+  const auto found = by_id_.find(id);
+  ASSERT(found != by_id_.end());
+  return *found->second;
 }
 
 void World::reseed(uint64_t seed, std::unique_ptr<Chooser> chooser) {

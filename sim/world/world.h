@@ -90,6 +90,11 @@ class World {
   // Starts, at `time`, the machine that this fault keeps down until the end, as if the fault had
   // specified restart_after.
   void bring_back(uint32_t fault, Instant time);
+  // Starts a fault that waits for a place on this node and that `fits` accepts, in a moment.
+  // Returns
+  // whether there was one. `where` is recorded in its event.
+  bool strike(NodeId node, const std::string& where,
+              const std::function<bool(const PlannedFault&)>& fits);
   // Continues with other random choices. Earlier draws stay as they are.
   void reseed(uint64_t seed, std::unique_ptr<Chooser> chooser);
   // Ends every active fault and starts every machine that is down. Later faults are dropped.
@@ -106,6 +111,7 @@ class World {
     bool keeps_down = false;      // until it is brought back or everything is healed
     uint64_t direct_effects = 0;  // effects that neither disk nor network count
     uint64_t bytes = 0;
+    Instant waits_from = Instant::far_future();  // for a place
 
     bool lasts(FaultKind kind, NodeId node) const {
       return has_begun && !has_ended && fault.kind == kind && fault.node == node;
@@ -131,12 +137,14 @@ class World {
   FaultEffects effects_of(const Active& active) const;
   Machine& find(NodeId id) const;
 
+  RecentWrites recent_writes_;
   Kernel kernel_;
   Fabric fabric_;
   FindHolder find_holder_;
   bool is_healed_ = false;
   std::vector<std::unique_ptr<Active>> faults_;
   std::vector<std::unique_ptr<Machine>> machines_;
+  std::map<NodeId, Machine*> by_id_;
   std::vector<std::unique_ptr<Callback>> callbacks_;
 };
 

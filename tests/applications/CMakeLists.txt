@@ -34,3 +34,6 @@ endforeach()
 set_tests_properties(applications.services.Heavy PROPERTIES LABELS "clients;other-registries")
 add_test(NAME applications.ci COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/ci_test.py" $<TARGET_FILE:faultline>)
 set_tests_properties(applications.ci PROPERTIES TIMEOUT 300)
+add_test(NAME classics COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/classics_test.py"
+         $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients")
+set_tests_properties(classics PROPERTIES LABELS "clients;other-registries" SKIP_RETURN_CODE 77 TIMEOUT 1800)

@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 FAULTLINE = pathlib.Path(sys.argv[1]).resolve()
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "ci.md"
 COMMANDS = re.findall(r"^ +(?:- run: |- )?(faultline check .+)$", PAGE.read_text(encoding="utf-8"), re.MULTILINE)
+SCENARIO = re.findall(r"```yaml\n(version.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[0]
 
 
 class Jobs(unittest.TestCase):
@@ -24,7 +25,7 @@ class Jobs(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = pathlib.Path(folder.name)
         (self.folder / "ci").mkdir()
-        self.assertEqual(self.shell("faultline init ci/failures.json").returncode, 0)
+        (self.folder / "ci" / "failures.yaml").write_text(SCENARIO, encoding="utf-8")
 
     def shell(self, command: str) -> "subprocess.CompletedProcess[str]":
         path = f"{FAULTLINE.parent}:{os.environ['PATH']}"
@@ -33,6 +34,12 @@ class Jobs(unittest.TestCase):
     def test_both_jobs_have_the_command_that_the_page_explains(self) -> None:
         self.assertEqual(len(COMMANDS), 3)
         self.assertEqual(len(set(COMMANDS)), 1)
+
+    def test_the_program_is_killed_too(self) -> None:
+        self.assertEqual(SCENARIO, (pathlib.Path(__file__).parent / "classics" / "failures.yaml").read_text(encoding="utf-8"))
+        (self.folder / "orders.py").write_text("import os, time\nos.mkdir('lock')\ntime.sleep(60)\n", encoding="utf-8")
+        job = self.shell(COMMANDS[0] + " --stop-on first")
+        self.assertIn("FileExistsError", job.stdout)
 
     def test_a_good_program_passes(self) -> None:
         (self.folder / "orders.py").write_text("print('all is right')\n", encoding="utf-8")

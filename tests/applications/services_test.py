@@ -15,7 +15,7 @@ import sys
 import unittest
 from typing import Any, cast
 
-from stock_programs import HERE
+from stock_programs import HERE, why_no_postgresql
 
 FAULTLINE, PYTHON = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]).absolute() / "servers" / "bin" / "python"
 SERVICES = HERE / "services"
@@ -53,13 +53,22 @@ class Quick(Case):
         felt = account("--app", "cache=redis-server --protected-mode no", "--app", f"stock={PYTHON} redis_stock.py", "--exit", "stock=0")
         self.assertGreaterEqual(felt["stock"]["read"], 200)
 
-    @unittest.skipUnless(shutil.which("initdb") and os.getuid() != 0, "needs initdb and postgres in the PATH, and a user other than root")
+
+class Heavy(Case):
+    @unittest.skipIf(why_no_postgresql(), why_no_postgresql())
     def test_postgresql(self) -> None:
         felt = account("--app", "db=./postgres.sh", "--app", f"shop={PYTHON} outbox.py", "--exit", "shop=0")
         self.assertEqual((felt["shop"]["acked"], felt["shop"]["lost"]), (50, 0))
 
+    @unittest.skipIf(why_no_postgresql(), why_no_postgresql())
+    def test_postgresql_keeps_its_rows(self) -> None:
+        blows = ("10ms", "kill"), ("10s", "kill"), ("15s", "power_loss")
+        faults = [{"at": at, "kind": kind, "node": "db"} for at, kind in blows]
+        run = "time.sleep({}); rows = pg8000.native.Connection('postgres', host='db').run('{}')"
+        steps = ["import time, pg8000.native", run.format(8, "CREATE TABLE t AS SELECT 42"), run.format(20, "TABLE t")]
+        account("--app", "db=./postgres.sh", "--app", f'test={PYTHON} -c "{"; ".join(steps)}; assert rows == [[42]]"',
+                "--exit", "test=0", "--set", f"faults.timeline={json.dumps(faults)}")
 
-class Heavy(Case):
     def test_gunicorn(self) -> None:
         self.place_orders(f"{PYTHON} -m gunicorn --workers 2 --timeout 90 --bind 0.0.0.0:8080 gunicorn_shop:shop", "buyer.py")
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The programs of this folder, for each stock client: `orders` writes 500 orders and reads them, as a beginner's program
 would; `invoices` writes an invoice for each order, in transactions."""
+import os
 import pathlib
 import shutil
 import subprocess
@@ -8,6 +9,15 @@ import subprocess
 HERE = pathlib.Path(__file__).resolve().parent
 PROGRAMS = HERE / "programs"
 CLIENTS = ("kafka-python", "confluent-kafka", "aiokafka", "kcat", "java", "franz-go")
+
+
+def why_no_postgresql() -> str:
+    """Returns why services/postgres.sh cannot run here, or an empty string."""
+    if not shutil.which("initdb") and not any(pathlib.Path("/usr/lib/postgresql").glob("*/bin/initdb")):
+        return "needs PostgreSQL"
+    if os.getuid() == 0 and subprocess.run("unshare --user true", shell=True, capture_output=True, check=False).returncode:
+        return "needs user namespaces, or a user other than root"
+    return ""
 
 
 def java_command(folder: pathlib.Path, program: str, sources: pathlib.Path = PROGRAMS) -> str | None:

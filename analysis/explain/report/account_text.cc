@@ -2,6 +2,8 @@
 #include "analysis/explain/report/account_text.h"
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -9,6 +11,9 @@
 
 namespace faultline::report {
 namespace {
+
+constexpr size_t kClientsListedMax = 12;  // of one type
+constexpr size_t kWorstShown = 3;
 
 std::string silence_text(const check::Silence& silence) {
   if (silence.length_ns <= 0) return "never silent";
@@ -60,14 +65,46 @@ std::string ends_text(const check::ProgramEnds& ends) {
 
 // Reports a partition that was silent for much longer than its client.
 std::string partition_text(const check::ClientAccount& client) {
+  std::set<std::pair<int64_t, std::string>> silent;
+  for (const auto& [topic, longest] : client.partition_silences)
+    if (longest.silence.length_ns >=
+        std::max<int64_t>(1'000'000'000, 2 * client.longest_silence.length_ns))
+      silent.emplace(-longest.silence.length_ns, topic);
   std::string text;
-  for (const auto& [topic, longest] : client.partition_silences) {
-    const int64_t length_ns = longest.silence.length_ns;
-    if (length_ns < 1'000'000'000 || length_ns < 2 * client.longest_silence.length_ns) continue;
+  for (const auto& [order, topic] : silent | std::views::take(kWorstShown)) {
+    const check::PartitionSilence& longest = client.partition_silences.at(topic);
     text += fmt::format("; {}-{} silent for {}, from {}", topic, longest.partition,
-                        duration_text(length_ns), seconds_text(longest.silence.from_ns));
+                        duration_text(longest.silence.length_ns),
+                        seconds_text(longest.silence.from_ns));
   }
+  if (silent.size() > kWorstShown)
+    text +=
+        fmt::format("; silent partitions in {} more topics", grouped(silent.size() - kWorstShown));
   return text;
+}
+
+void add_client(const check::ClientAccount& one, check::ClientAccount& sum) {
+  using Client = check::ClientAccount;
+  for (const auto count :
+       {&Client::sent, &Client::acked, &Client::in_doubt, &Client::lost, &Client::doubled,
+        &Client::out_of_order, &Client::read, &Client::skipped, &Client::read_again})
+    sum.*count += one.*count;
+  for (const auto time :
+       {&Client::latency_p50_ns, &Client::latency_p99_ns, &Client::latency_max_ns})
+    sum.*time = std::max(sum.*time, one.*time);
+  for (const auto& [error, count] : one.refused) sum.refused[error] += count;
+  sum.lag_max = std::max(sum.lag_max, one.lag_max);
+  if (one.longest_silence.length_ns > sum.longest_silence.length_ns)
+    sum.longest_silence = one.longest_silence;
+  for (const auto& [topic, longest] : one.partition_silences)
+    if (longest.silence.length_ns > sum.partition_silences[topic].silence.length_ns)
+      sum.partition_silences[topic] = longest;
+}
+
+auto harm_of(const check::ClientAccount* client) {
+  return std::tuple(client->lost + client->skipped, client->refused_count() + client->in_doubt,
+                    client->doubled + client->out_of_order + client->read_again,
+                    client->longest_silence.length_ns);
 }
 
 }  // namespace
@@ -85,6 +122,28 @@ std::string account_line(const check::ClientAccount& client) {
   // Not a failure if it is a service. A test program that hangs must not pass unnoticed.
   const bool still_runs = is_application && client.ends.count == 0;
   return text + (still_runs ? "; still running at the end" : "");
+}
+
+check::Account summed(const check::Account& account) {
+  check::Account shown = account;
+  for (const check::ClientType type :
+       {check::ClientType::kProducer, check::ClientType::kConsumer}) {
+    std::vector<const check::ClientAccount*> all;
+    for (const check::ClientAccount& client : account)
+      if (client.type == type) all.push_back(&client);
+    if (all.size() <= kClientsListedMax) continue;
+    std::erase_if(shown, [&](const check::ClientAccount& client) { return client.type == type; });
+    shown.push_back(
+        {.name = grouped(all.size()) + (check::writes(type) ? " producers" : " consumers"),
+         .type = type});
+    for (const check::ClientAccount* client : all) add_client(*client, shown.back());
+    for (size_t i = 0; i < kWorstShown; ++i) {
+      const auto worst = std::ranges::max_element(all, {}, harm_of);
+      shown.emplace_back(**worst).name.insert(0, "worst: ");
+      all.erase(worst);
+    }
+  }
+  return shown;
 }
 
 const check::Finding* first_violation(const check::PropertyResult& property) {

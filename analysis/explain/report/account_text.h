@@ -11,6 +11,11 @@ namespace faultline::report {
 // Returns "1,493 read, 562 skipped; lag at most 586; longest silence 30.1 s, from 20.004 s".
 std::string account_line(const check::ClientAccount& client);
 
+// Returns the account as people should see it. Many producers, or many consumers, become their sum
+// and the three that fared worst. Latencies, lags and silences of a sum are the highest of any
+// client.
+check::Account summed(const check::Account& account);
+
 // Returns null if the property was not violated.
 const check::Finding* first_violation(const check::PropertyResult& property);
 

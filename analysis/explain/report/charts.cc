@@ -222,13 +222,15 @@ std::string charts_svg(const std::vector<ChartedRun>& runs) {
   return runs.front().report->account.empty() ? "" : ChartDrawer(runs).draw();
 }
 
-std::string charts_page(const std::string& title, const std::vector<ChartedRun>& runs) {
+std::string charts_page(const std::string& title, const std::vector<ChartedRun>& runs,
+                        const std::string& more) {
   std::string sides;
   for (const ChartedRun& run : runs) {
     const bool is_first = &run == runs.data();
+    const char* const line_style = is_first ? "&#9473;&#9473;" : "&#9549;&#9549;";
     sides += fmt::format(R"(<section><h2 style="color: var(--{});">{} {}</h2><table>)",
-                         is_first ? "flushed" : "platter",
-                         is_first ? "&#9473;&#9473;" : "&#9549;&#9549;", html_text(run.name));
+                         is_first ? "flushed" : "platter", runs.size() == 1 ? "" : line_style,
+                         html_text(run.name));
     for (const OutcomeLine& line : outcome_with_rules(*run.report))
       sides += fmt::format(R"(<tr><th>{}<td class="{}">{})", line.label, to_string(line.mood),
                            html_text(line.text));
@@ -241,12 +243,12 @@ std::string charts_page(const std::string& title, const std::vector<ChartedRun>&
 <style>
 :root { --ink: #1b1f24; --dim: #5c6570; --line: #dcdfe4; --fault: #b3261e; --flushed: #0072b2; --platter: #9b2f7a; --cached: #e69f0057; }
 body { margin: 16px; font: 14px/1.45 system-ui, sans-serif; color: var(--ink); background: #fff; }
-main { display: grid; grid-template-columns: 1fr 1fr; gap: 24px; margin-bottom: 16px; overflow-wrap: anywhere; }
+main { display: grid; grid-auto-flow: column; grid-auto-columns: 1fr; gap: 24px; margin-bottom: 16px; overflow-wrap: anywhere; }
 h1, h2 { font-size: 16px; margin: 4px 0; } .warn { color: #8a6100; } .bad { color: var(--fault); }
-th { width: 6em; text-align: left; vertical-align: top; font-weight: normal; color: var(--dim); }
+th { width: 6em; padding-right: 1em; white-space: nowrap; text-align: left; vertical-align: top; font-weight: normal; color: var(--dim); }
 </style>)" +
          fmt::format("<title>{0}</title><h1>{0}</h1><main>{1}</main>{2}</html>\n", html_text(title),
-                     sides, charts_svg(runs));
+                     sides, charts_svg(runs) + more);
 }
 
 }  // namespace faultline::report

@@ -294,7 +294,7 @@ Json about_json(const PageInput& input) {
       {"failed", report.failed},     {"in doubt", report.unknown},
       {"read", report.records_read}, {"lost with permission", report.records_lost_permitted}};
   json["account"] = Json::array();
-  for (const check::ClientAccount& client : report.account)
+  for (const check::ClientAccount& client : summed(report.account))
     json["account"].push_back({{"name", client.name},
                                {"felt", account_line(client)},
                                {"silentFrom", client.longest_silence.from_ns}});

@@ -25,7 +25,12 @@ std::optional<Chain::Words> Chain::tell_machine(uint64_t index) {
   const EventHeader header = events_.header(index);
   if (const auto fault = events_.as<FaultInjected>(index)) {
     // NodeCrashed describes these.
-    if (fault->what == "power_loss" || fault->what == "kill") return std::nullopt;
+    if (fault->what == "power_loss" || fault->what == "kill") {
+      if (fault->detail.empty()) return std::nullopt;
+      return Words{"fault",
+                   fmt::format("{} strikes {} {}", fault->what, name(index), fault->detail),
+                   kTelling};
+    }
     std::string what = fmt::format("{} on {}", fault->what, name(index));
     if (!fault->detail.empty()) what += ", files " + fault->detail;
     return Words{"fault", std::move(what), kTelling};

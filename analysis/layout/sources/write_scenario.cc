@@ -169,6 +169,7 @@ class Importer {
 
   void add_producers() {
     const auto order = by_traffic();
+    double rest = 0;  // records a second of the topics that share a producer
     double total = 0;
     for (const auto& [bytes, name] : order) total += bytes;
     for (size_t i = 0; i < order.size(); ++i) {
@@ -183,7 +184,8 @@ class Importer {
         client.rate = {.count = rate, .per = seconds(1)};
         client.config["acks"] = "all";
       } else {
-        clients.back().rate.count += rate;
+        rest += share * kRecordsPerSecond;
+        clients.back().rate.count = std::max(clients.back().rate.count, static_cast<int64_t>(rest));
       }
       clients.back().topics.push_back(name);
     }
@@ -215,7 +217,7 @@ class Importer {
     Client client{.id = {}, .type = scenarios::ClientType::kConsumer};
     for (const auto& [topic, lag] : group.lag)
       // Offsets may outlive their topic.
-      if (std::ranges::count(imported_.scenario.topics, topic, &scenarios::Topic::name) > 0)
+      if (std::ranges::binary_search(imported_.scenario.topics, topic, {}, &scenarios::Topic::name))
         client.topics.push_back(topic);
     if (client.topics.empty()) return;
     client.config["group.id"] = group.name;

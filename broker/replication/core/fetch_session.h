@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "broker/base/ids.h"
+#include "broker/base/indexed_map.h"
 
 namespace faultline::replication {
 
@@ -54,7 +55,7 @@ class FetchSession {
   int32_t id_ = 0;
   int32_t epoch_ = 0;       // of the next request; 0: a new session, which lists all partitions
   int32_t next_epoch_ = 0;  // epoch after the next response
-  std::map<Key, FetchPoint> points_;
+  IndexedMap<Key, FetchPoint> points_;
   std::set<Key> moved_;      // partitions to list in the next request
   std::set<Key> forgotten_;  // partitions to remove with the next request
 };

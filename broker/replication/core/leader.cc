@@ -134,7 +134,9 @@ class LeaderStep {
   }
 
   bool may_join(const Follower& follower) const {
-    if (state_.is_waiting || contains(state_.maximal_isr(), follower.id)) return false;
+    if (state_.is_waiting || contains(state_.isr, follower.id) ||
+        contains(state_.maximal_isr(), follower.id))
+      return false;
     const bool has_committed =
         follower.end_offset >= state_.high_watermark || !rules_.join_at_high_watermark;
     const bool has_found =
@@ -182,6 +184,7 @@ class LeaderStep {
 
 std::vector<int32_t> LeaderState::maximal_isr() const {
   std::vector<int32_t> all = isr;
+  if (proposed.empty() && std::ranges::is_sorted(all)) return all;
   for (const std::vector<int32_t>& set : proposed) all.insert(all.end(), set.begin(), set.end());
   std::ranges::sort(all);
   const auto repeated = std::ranges::unique(all);

@@ -262,10 +262,10 @@ struct Job {
 };
 
 // Returns an empty string if no topic has the id.
-std::string name_of(BrokerContext& broker, const Job& job, const FetchTarget& target) {
+const std::string& name_of(BrokerContext& broker, const Job& job, const FetchTarget& target) {
   if (!job.plan->has_ids) return target.topic;
   const std::string* name = topic_name_of(broker, target.topic_id);
-  return name == nullptr ? std::string() : *name;
+  return name == nullptr ? target.topic : *name;
 }
 
 Task<Attempt> read_all(BrokerContext& broker, Job job) {
@@ -386,7 +386,7 @@ bool may_follower_rest(BrokerContext& broker, const Job& job, Partition& partiti
 bool may_rest(BrokerContext& broker, const Job& job, size_t i, const FetchAnswer& answer) {
   const FetchTarget& target = job.plan->targets[i];
   if (is_complaint(answer) || (answer.records && !answer.records->empty())) return false;
-  const std::string topic = name_of(broker, job, target);
+  const std::string& topic = name_of(broker, job, target);
   Partition* partition = broker.replicas.find(topic, target.partition.partition);
   if (partition == nullptr || !partition->leads) return false;
   if (job.plan->is_follower) return may_follower_rest(broker, job, *partition, target, answer);

@@ -8,6 +8,7 @@
 #include <map>
 #include <string_view>
 
+#include "broker/base/indexed_map.h"
 #include "broker/base/time.h"
 
 namespace faultline::server {
@@ -40,10 +41,10 @@ class RequestTimes {
 
   // `api` must be a string literal.
   void add(std::string_view api, int16_t version, Instant now, Duration duration);
-  const std::map<std::string_view, OfApi>& by_api() const { return by_api_; }
+  const IndexedMap<std::string_view, OfApi>& by_api() const { return by_api_; }
 
  private:
-  std::map<std::string_view, OfApi> by_api_;
+  IndexedMap<std::string_view, OfApi> by_api_;
 };
 
 }  // namespace faultline::server

@@ -5,6 +5,8 @@
 
 #include "broker/env/scope.h"
 #include "broker/history/clients.h"
+#include "scenarios/harness/guest/effect_watcher.h"
+#include "scenarios/harness/guest/folder_disk.h"
 #include "scenarios/harness/guest/wire_commits.h"
 #include "scenarios/harness/guest/wire_group.h"
 #include "scenarios/harness/guest/wire_names.h"
@@ -21,7 +23,8 @@ constexpr uint64_t kProgram = 0;  // the process itself; its Kafka clients are n
 
 class ApplicationObserver final : public guest::GuestObserver {
  public:
-  ApplicationObserver(Env& env, const Client& client, ApplicationLife& life, RunSignals& signals)
+  ApplicationObserver(Env& env, const Client& client, const guest::Options& options,
+                      ApplicationLife& life, RunSignals& signals)
       : probe_(env.probe),
         client_(client),
         life_(life),
@@ -31,14 +34,24 @@ class ApplicationObserver final : public guest::GuestObserver {
         groups_(env.probe, names_),
         commits_(env.probe, names_),
         reads_(env.probe, names_),
-        tap_({&names_, &transactions_, &sends_, &groups_, &commits_, &reads_}) {}
+        effects_(*signals.places, options, life.cluster->nodes().size(), names_),
+        tap_({&names_, &effects_, &transactions_, &sends_, &groups_, &commits_, &reads_}) {}
 
   void sent(const guest::Connection& connection, std::string_view bytes) override {
     tap_.sent(connection.number, bytes);
+    effects_.sent(connection, bytes);
   }
   void received(const guest::Connection& connection, std::string_view bytes) override {
     tap_.received(connection.number, bytes);
+    effects_.received(connection);
   }
+  void will_send(const guest::Connection& connection, std::string_view bytes) override {
+    effects_.will_send(connection, bytes);
+  }
+  void on_effect(const guest::FileEffect& effect, bool is_after) override {
+    effects_.pass(effect_name(effect), is_after);
+  }
+  bool is_halted() const override { return effects_.is_halted(); }
   bool ended(int exit_code) override {
     tap_.end();
     signals_.producers_running.erase(client_.id);
@@ -59,6 +72,7 @@ class ApplicationObserver final : public guest::GuestObserver {
   WireGroup groups_;
   WireCommits commits_;
   WireReads reads_;
+  EffectWatcher effects_;
   WireTap tap_;
 };
 
@@ -69,16 +83,20 @@ class ApplicationProgram final : public sim::Program {
       : life_(life),
         time_(env, client, signals.begin, signals.workload_end),
         has_stop_(client.stop.has_value()),
-        guest_(guest::make_guest_program(
-            env, std::move(options),
-            std::make_unique<ApplicationObserver>(env, client, life, signals))),
-        scope_(env.executor) {}
+        scope_(env.executor) {
+    if (life.files)
+      options.disk = &disk_.emplace(env, *life.files, *life.faults, life.cluster->disk);
+    options.reports_effects = true;
+    auto observer = std::make_unique<ApplicationObserver>(env, client, options, life, signals);
+    guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
+  }
 
   Task<void> run() override {
     const Result<void> slept = co_await time_.sleep_until(time_.start());
     if (!slept) co_return;
     if (life_.has_ended || time_.is_over()) co_return co_await time_.rest();
     time_.note_start(kProgram, "application");
+    if (disk_) scope_.spawn(disk_->write_back());
     if (has_stop_) scope_.spawn(stop_in_time());
     co_await guest_->run();
   }
@@ -96,7 +114,8 @@ class ApplicationProgram final : public sim::Program {
   const ApplicationLife& life_;
   WorkingTime time_;
   const bool has_stop_;
-  const std::unique_ptr<sim::Program> guest_;
+  std::optional<FolderDisk> disk_;
+  std::unique_ptr<sim::Program> guest_;
   Scope scope_;  // last member: its tasks use the others
 };
 

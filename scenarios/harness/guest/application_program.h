@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 
+#include "scenarios/harness/guest/folder_faults.h"
 #include "scenarios/harness/guest/wire_sends.h"
 #include "scenarios/harness/run/client_programs.h"
 #include "sim/guest/calls/options.h"
@@ -17,6 +18,10 @@ struct ApplicationLife {
   bool has_to_end = false;  // the scenario expects an exit code, so the program is not restarted
   bool has_ended = false;   // permanently: a restarted machine does not run it again
   SentContents sent{};
+  const Cluster* cluster = nullptr;
+  // Null unless a fault can hit its files: syncs then take no time.
+  std::unique_ptr<DurableFolder> files{};
+  std::unique_ptr<FolderFaults> faults{};
 };
 
 std::unique_ptr<sim::Program> make_application_program(Env& env, const Client& client,

@@ -12,6 +12,7 @@
 #include "broker/history/machines.h"
 #include "scenarios/harness/guest/sparse_copy.h"
 #include "sim/disk/power_loss_events.h"
+#include "sim/guest/calls/options.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -46,7 +47,10 @@ DurableFolder::Names DurableFolder::present_names() const {
   std::error_code error;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder_, error)) {
     const std::string path = entry.path().string();
+    const fs::file_status status = entry.symlink_status(error);
+    if (fs::is_other(status)) continue;  // a socket or a pipe
     Name& name = names[path.substr(folder_.size() + 1)];
+    name.rights = status.permissions();
     if (entry.is_symlink(error))
       name.link = fs::read_symlink(entry.path(), error).string();
     else if (!entry.is_directory(error))
@@ -120,6 +124,7 @@ void DurableFolder::settle() {
 }
 
 void DurableFolder::sync(const std::string& path) {
+  if (path == guest::GuestDisk::kAllFiles) return settle();
   if (!path.starts_with(folder_)) return;
   commit_names();
   std::error_code ignored;
@@ -201,6 +206,7 @@ void DurableFolder::restore(const Names& names, const std::map<uint64_t, int64_t
       fs::create_directories(place, ignored);
     else
       copy_range(durable_copy_of(name.file), place, 0, sizes.at(name.file));
+    if (name.link.empty()) fs::permissions(place, name.rights | fs::perms::owner_write, ignored);
   }
   clear_folder(copies_);
   names_.clear();

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <vector>
@@ -53,6 +54,7 @@ class DurableFolder final : public sim::RealFiles {
   struct Name {
     uint64_t file = 0;  // inode number; 0: a directory
     std::string link;   // target of a symbolic link
+    std::filesystem::perms rights{};
   };
   using Names = std::map<std::string, Name>;  // by path within the folder
   struct Sizes {

@@ -87,6 +87,20 @@ class RunningGuests final : public RunningApplications {
     }
   }
 
+  sim::RealFiles* files_of(const Client& client, sim::Machine& machine) override {
+    ApplicationLife& life = lives_.at(client.id);
+    life.cluster = &scenario_.cluster;
+    if (!client.has_disk) return nullptr;
+    const Result<Folders::Own> own = folders_.of(client.id);
+    if (!own) return nullptr;
+    life.files = std::make_unique<DurableFolder>(own->temporary, folders_.beside("." + client.id),
+                                                 scenario_.cluster.disk, machine.disk.core().seed(),
+                                                 machine);
+    life.files->settle();
+    life.faults = std::make_unique<FolderFaults>(*life.files, machine);
+    return life.files.get();
+  }
+
   std::unique_ptr<sim::Program> start(Env& env, const Client& client) override {
     guest::Options options = options_for(client.id, {"/bin/sh", "-c", client.command});
     options.call_time = client.call_time;

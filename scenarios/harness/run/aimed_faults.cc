@@ -62,7 +62,12 @@ std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& wo
 void AimedFaults::on_event(const sim::EventView& event) {
   check::deliver(event, [&](const history::FaultInjected& injected) {
     const auto fault = std::ranges::find(plan_.faults, injected.fault, &sim::PlannedFault::id);
-    if (fault == plan_.faults.end() || !fault->waits_for_role()) return;
+    if (fault == plan_.faults.end()) return;
+    if (fault->waits_for_place()) {
+      fault->struck = injected.detail;
+      fault->waited = Instant{event.header.time_ns} - begin_ - fault->at;
+    }
+    if (!fault->waits_for_role()) return;
     fault->node = NodeId{event.header.node};
     fault->at = Instant{event.header.time_ns} - begin_;
     const auto [of_controllers, of_machines] = disturbances_of(scenario_, *fault);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/history/machines.h"
 #include "broker/history/programs.h"
 #include "scenarios/harness/run/derive_plan.h"
 
@@ -66,6 +67,14 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
       const std::string missed = fmt::format("; not simulated: {} ({})", call.call, call.advice);
       if (!application.ends.missed.contains(missed)) application.ends.missed += missed;
     });
+  if (event.header.kind == history::FaultInjected::kType.id)
+    with_payload<history::FaultInjected>(
+        event.contents(), [&](const history::FaultInjected& fault) {
+          if (!fault.detail.empty() && (fault.what == "kill" || fault.what == "power_loss"))
+            strikes_.push_back(fmt::format("; {} {} {}", application.name,
+                                           fault.what == "kill" ? "was killed" : "lost power",
+                                           fault.detail));
+        });
   if (event.header.kind == history::PolledInVain::kType.id) ++application.ends.busy_seconds;
   if (event.header.kind == history::ProgramEnded::kType.id)
     with_payload<history::ProgramEnded>(event.contents(), [&](const history::ProgramEnded& end) {
@@ -83,7 +92,11 @@ void ApplicationEnds::judge(const sim::EventView& event, Application& applicatio
   if (code == application.expected) return;
   ++result_.violations;
   const std::string& line = application.ends.last_line;
-  const std::string last = line.empty() ? line : "; last output: " + line;
+  std::string last = line.empty() ? line : "; last output: " + line;
+  constexpr size_t kStrikesShown = 4;
+  for (size_t i = 0; i < std::min(strikes_.size(), kStrikesShown); ++i) last += strikes_[i];
+  if (strikes_.size() > kStrikesShown)
+    last += fmt::format("; {} more faults", strikes_.size() - kStrikesShown);
   result_.findings.push_back(
       wrong_end(event.header, application.name, application.expected, std::to_string(code),
                 fmt::format("it ended with {}{}{}", code, last, application.ends.missed)));

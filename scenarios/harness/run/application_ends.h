@@ -43,6 +43,7 @@ class ApplicationEnds final : public sim::EventObserver {
 
   std::map<int32_t, Application> applications_;  // by node
   check::PropertyResult result_;
+  std::vector<std::string> strikes_;  // "; shop was killed after ..."
   EventHeader last_{};
 };
 

@@ -22,7 +22,10 @@ class RunningApplications {
   // Creates a process of this client: the first one, or the next one after a process has ended or
   // was killed.
   virtual std::unique_ptr<sim::Program> start(Env& env, const Client& client) = 0;
-  // The same for a broker or controller, if Cluster::software is not this project's own.
+  // Returns the files of an application, or null if no fault can hit them. Call once for each,
+  // first.
+  virtual sim::RealFiles* files_of(const Client& client, sim::Machine& machine) = 0;
+  // Like start(), for a broker or controller, if Cluster::software is not this project's own.
   virtual std::unique_ptr<sim::Program> start_broker(Env& env, int32_t node_id) = 0;
   // Returns the files of that node. Call once for each node. The machine must outlive them.
   virtual sim::RealFiles* files_of_broker(int32_t node_id, sim::Machine& machine) = 0;

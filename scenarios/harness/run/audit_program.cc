@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The audit: a new consumer that reads every partition to its end. If it cannot read for some time
+// The audit: new consumers read every partition to its end. If one cannot read for some time
 // although all faults have been healed, it reports the gap, searches for the next readable offset
 // and continues there. So records lost to a damaged disk are distinguished from those that remain.
 #include <algorithm>
@@ -16,8 +16,10 @@ namespace faultline::scenarios {
 namespace {
 
 constexpr int kBadBatchesMax = 5;          // consecutive responses with a corrupt batch
-constexpr uint64_t kAuditConsumer = 1000;  // the audit's consumer number in events
-constexpr size_t kLookUps = 8;             // lookups by timestamp, per partition
+constexpr uint64_t kAuditConsumer = 1000;  // the number of its first consumer in events
+constexpr size_t kPartitionsOfReader = 50;
+constexpr size_t kReadersMax = 256;
+constexpr size_t kLookUps = 8;  // lookups by timestamp, per partition
 
 // Returns how long to wait for a record: several times what the network needs for the largest
 // response.
@@ -31,61 +33,26 @@ Duration audit_patience(const Scenario& scenario, int64_t fetch_bytes) {
   return milliseconds(std::clamp<int64_t>(4 * response_ms, 10'000, INT32_MAX));
 }
 
-class AuditProgram final : public sim::Program {
+class AuditReader {
  public:
-  AuditProgram(Env& env, const Scenario& scenario, client::ConsumerConfig config,
-               RunSignals& signals)
+  AuditReader(Env& env, client::ConsumerConfig config, uint64_t number, Duration patience,
+              RunSignals& signals)
       : env_(env),
-        scenario_(scenario),
+        number_(number),
         signals_(signals),
-        patience_(audit_patience(scenario, config.partition_bytes_max)),
-        admin_(env, config.connection),
-        consumer_(env, std::move(config), kAuditConsumer) {}
+        patience_(patience),
+        consumer_(env, std::move(config), number) {}
 
-  Task<void> run() override {
-    const Result<std::vector<TopicPartition>> partitions = co_await find_partitions();
-    if (!partitions) co_return;  // cancelled
-    for (const TopicPartition& partition : *partitions) {
-      const Result<void> read = co_await read_through(partition);
-      if (!read) co_return;  // cancelled
+  // Returns early only if it is cancelled. `partitions` must stay valid.
+  Task<void> read(std::span<const TopicPartition> partitions, size_t* done) {
+    for (const TopicPartition& partition : partitions) {
+      const Result<void> through = co_await read_through(partition);
+      if (!through) co_return;
+      ++*done;
     }
-    signals_.is_audited = true;
-    const Result<void> for_ever = co_await idle_.wait();
-    (void)for_ever;
   }
 
  private:
-  using Counts = std::map<std::string, int32_t>;
-
-  bool has(OperationKind kind, const std::string& topic = {}) const {
-    return std::ranges::any_of(scenario_.operations, [&](const Operation& operation) {
-      return operation.kind == kind && (topic.empty() || operation.topic == topic);
-    });
-  }
-
-  // Returns the partitions of the file, or all in the cluster if clients or operations may have
-  // created more.
-  Task<Result<std::vector<TopicPartition>>> find_partitions() {
-    Counts counts;
-    for (const Topic& topic : scenario_.topics)
-      counts[topic.name] = static_cast<int32_t>(topic.partitions);
-    if (has(OperationKind::kCreateTopic) || has(OperationKind::kCreatePartitions) ||
-        has_applications(scenario_)) {
-      Result<Counts> found = co_await admin_.topics();
-      while (!found) {
-        if (found.error().code == ErrorCode::kCancelled) co_return std::unexpected(found.error());
-        CO_TRY(co_await env_.sleep(kRetryAfter));
-        found = co_await admin_.topics();
-      }
-      counts = std::move(*found);
-    }
-    std::vector<TopicPartition> partitions;
-    for (const auto& [topic, count] : counts)
-      for (int32_t i = 0; i < count && !has(OperationKind::kDeleteTopic, topic); ++i)
-        partitions.push_back({topic, i});
-    co_return partitions;
-  }
-
   // Repeats the request until the leader responds. The time limit of the run bounds the loop.
   Task<Result<Offset>> ask_offset(TopicPartition partition, int64_t which) {
     while (true) {
@@ -96,7 +63,7 @@ class AuditProgram final : public sim::Program {
   }
 
   Task<Result<void>> read_through(TopicPartition partition) {
-    emit(env_.probe, kAuditConsumer,
+    emit(env_.probe, number_,
          history::ReadBegun{.topic = partition.topic, .partition = partition.partition});
     CO_TRY_ASSIGN(const Offset start, co_await ask_offset(partition, wire::kEarliestTimestamp));
     CO_TRY_ASSIGN(const Offset end, co_await ask_offset(partition, wire::kLatestTimestamp));
@@ -110,7 +77,7 @@ class AuditProgram final : public sim::Program {
     }
     // Retention may have deleted records that had not been read yet.
     CO_TRY_ASSIGN(const Offset kept_from, co_await ask_offset(partition, wire::kEarliestTimestamp));
-    emit(env_.probe, kAuditConsumer,
+    emit(env_.probe, number_,
          history::ReadThrough{.topic = partition.topic,
                               .partition = partition.partition,
                               .start_offset = std::max(start, kept_from),
@@ -126,7 +93,7 @@ class AuditProgram final : public sim::Program {
     for (size_t i = timestamps_.size() / 2 % step; i < timestamps_.size(); i += step) {
       const int64_t timestamp_ms = timestamps_[i];
       CO_TRY_ASSIGN(const Offset offset, co_await ask_offset(partition, timestamp_ms));
-      emit(env_.probe, kAuditConsumer,
+      emit(env_.probe, number_,
            history::OffsetFound{partition.topic, partition.partition, timestamp_ms, offset});
     }
     timestamps_.clear();
@@ -180,7 +147,7 @@ class AuditProgram final : public sim::Program {
       CO_TRY_ASSIGN(const bool is_readable, co_await can_read(partition, middle));
       (is_readable ? good : bad) = middle;
     }
-    emit(env_.probe, kAuditConsumer,
+    emit(env_.probe, number_,
          history::Unreadable{.topic = partition.topic,
                              .partition = partition.partition,
                              .start_offset = from,
@@ -197,14 +164,92 @@ class AuditProgram final : public sim::Program {
   }
 
   Env& env_;
+  const uint64_t number_;
+  RunSignals& signals_;
+  const Duration patience_;
+  std::vector<int64_t> timestamps_;  // of the records read from the current partition
+  std::string why_;                  // why the latest poll returned nothing
+  client::Consumer consumer_;
+};
+
+class AuditProgram final : public sim::Program {
+ public:
+  AuditProgram(Env& env, const Scenario& scenario, client::ConsumerConfig config,
+               RunSignals& signals)
+      : env_(env),
+        scenario_(scenario),
+        signals_(signals),
+        patience_(audit_patience(scenario, config.partition_bytes_max)),
+        config_(std::move(config)),
+        admin_(env, config_.connection) {}
+
+  Task<void> run() override {
+    const Result<std::vector<TopicPartition>> partitions = co_await find_partitions();
+    if (!partitions) co_return;  // cancelled
+    const std::span<const TopicPartition> all(*partitions);
+    const size_t count = std::clamp<size_t>(all.size() / kPartitionsOfReader, 1, kReadersMax);
+    size_t done = 0;
+    Scope others(env_.executor);
+    for (size_t i = count; i-- > 0;) {
+      readers_.push_back(
+          std::make_unique<AuditReader>(env_, config_, kAuditConsumer + i, patience_, signals_));
+      const size_t from = all.size() * i / count;
+      Task<void> reading =
+          readers_.back()->read(all.subspan(from, all.size() * (i + 1) / count - from), &done);
+      if (i > 0)
+        others.spawn(std::move(reading));
+      else
+        co_await std::move(reading);
+    }
+    if (count > 1) {
+      const Result<void> joined = co_await others.join();
+      if (!joined) co_return;
+    }
+    signals_.is_audited = done == all.size();
+    const Result<void> for_ever = co_await idle_.wait();
+    (void)for_ever;
+  }
+
+ private:
+  using Counts = std::map<std::string, int32_t>;
+
+  bool has(OperationKind kind, const std::string& topic = {}) const {
+    return std::ranges::any_of(scenario_.operations, [&](const Operation& operation) {
+      return operation.kind == kind && (topic.empty() || operation.topic == topic);
+    });
+  }
+
+  // Returns the partitions of the file, or all in the cluster if clients or operations may have
+  // created more.
+  Task<Result<std::vector<TopicPartition>>> find_partitions() {
+    Counts counts;
+    for (const Topic& topic : scenario_.topics)
+      counts[topic.name] = static_cast<int32_t>(topic.partitions);
+    if (has(OperationKind::kCreateTopic) || has(OperationKind::kCreatePartitions) ||
+        has_applications(scenario_)) {
+      Result<Counts> found = co_await admin_.topics();
+      while (!found) {
+        if (found.error().code == ErrorCode::kCancelled) co_return std::unexpected(found.error());
+        CO_TRY(co_await env_.sleep(kRetryAfter));
+        found = co_await admin_.topics();
+      }
+      counts = std::move(*found);
+    }
+    std::vector<TopicPartition> partitions;
+    for (const auto& [topic, count] : counts)
+      for (int32_t i = 0; i < count && !has(OperationKind::kDeleteTopic, topic); ++i)
+        partitions.push_back({topic, i});
+    co_return partitions;
+  }
+
+  Env& env_;
   const Scenario& scenario_;
   RunSignals& signals_;
   const Duration patience_;
+  const client::ConsumerConfig config_;
   client::Admin admin_;
-  std::vector<int64_t> timestamps_;  // of the records read from the current partition
-  std::string why_;                  // why the latest poll returned nothing
   Notifier idle_;
-  client::Consumer consumer_;
+  InOrder<std::vector<std::unique_ptr<AuditReader>>> readers_;
 };
 
 }  // namespace

@@ -175,7 +175,8 @@ check::PropertyResult judge_budget(PlanClass plan, const check::LedgerReport& le
 PlanClass classify(const Scenario& scenario, const sim::FaultPlan& plan) {
   if (plan.faults.empty()) return PlanClass::kFaultFree;
   const bool destroys = std::ranges::any_of(plan.faults, [&](const sim::PlannedFault& fault) {
-    return is_destructive(scenario, fault.kind);
+    return fault.node.value <= std::ssize(scenario.cluster.nodes()) &&
+           is_destructive(scenario, fault.kind);
   });
   std::set<NodeId> destroyed;
   for (const sim::PlannedFault& fault : plan.faults)

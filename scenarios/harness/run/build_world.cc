@@ -163,7 +163,7 @@ sim::MachineConfig RunNodes::machine_config(const std::string& name) const {
   if (std::ranges::find(brokers, name, &Broker::id) != brokers.end())
     config.disks = cluster.disk.count;
   const bool is_client =
-      std::ranges::find(scenario_.clients, name, &Client::id) != scenario_.clients.end();
+      config.node.id.value > std::ssize(brokers) + std::ssize(cluster.controllers);
   config.node.costs = cost_table(is_client ? cluster.cpu.client_costs : cluster.cpu.costs);
   return config;
 }
@@ -193,10 +193,11 @@ void RunNodes::add_real_broker(const Broker& broker, NodeId id) {
 }
 
 void RunNodes::add_client(const Client& client) {
-  if (client.type == ClientType::kApplication)
-    add_machine(client.id, [this, &client](Env& env) { return applications_->start(env, client); });
-  else
-    add_machine(client.id, [this, &client](Env& env) { return build_.client(env, client); });
+  if (client.type != ClientType::kApplication)
+    return add_machine(client.id, [this, &client](Env& env) { return build_.client(env, client); });
+  add_machine(client.id, [this, &client](Env& env) { return applications_->start(env, client); });
+  sim::Machine& machine = world_.machine(nodes_.at(client.id));
+  if (applications_ != nullptr) machine.real_files = applications_->files_of(client, machine);
 }
 
 void RunNodes::start_brokers() {

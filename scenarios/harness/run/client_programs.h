@@ -23,6 +23,8 @@ class ScriptedErrors;
 
 namespace faultline::scenarios {
 
+class ProgramPlaces;
+
 // How long a poll waits for records, and the pause before a retry.
 inline constexpr Duration kPollWait = milliseconds(500);
 inline constexpr Duration kRetryAfter = milliseconds(200);
@@ -46,6 +48,7 @@ struct RunSignals {
   int logs_audited = 0;          // number of brokers that have finished the audit
   const RunSecurity* security = nullptr;     // null: no authentication or encryption
   server::ScriptedErrors* errors = nullptr;  // null: no request fails on demand
+  ProgramPlaces* places = nullptr;           // null outside the simulator
 
   // Operations that have not been carried out yet: "create-partitions orders: 4 partitions".
   std::vector<std::string> operations_left;

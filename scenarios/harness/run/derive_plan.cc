@@ -23,6 +23,8 @@ constexpr uint32_t kRackIds = 1 << 24;
 constexpr Ratio kFaultFreeSeeds{1, 10};
 constexpr Ratio kSwarmOff{1, 2};
 constexpr Ratio kSwarmAims{1, 3};
+constexpr Ratio kAtPlaces{3, 4};  // of the kills and power losses of an application
+constexpr Duration kPlaceWaitMax = seconds(10);
 
 using Nodes = std::map<std::string, NodeId>;
 
@@ -154,6 +156,19 @@ std::string draw_role(const Scenario& scenario, Draws& draws) {
   return fmt::format("leader of {}-{}", topic.name, draws.between(0, topic.partitions - 1));
 }
 
+void draw_place(const Scenario& scenario, const Fault& fault, Draws& draws,
+                sim::PlannedFault& planned) {
+  const auto client = std::ranges::find(scenario.clients, fault.node, &Client::id);
+  if (client == scenario.clients.end() || client->type != ClientType::kApplication ||
+      (fault.kind != FaultKind::kKill && fault.kind != FaultKind::kPowerLoss))
+    return;
+  if (fault.place.empty() && draws.chance(kAtPlaces)) planned.place = Fault::kAnyPlace;
+  const Duration last =
+      std::min(scenario.faults.random.quiet_after, scenario.time - nanoseconds(1));
+  planned.within = std::min(fault.within.value_or(kPlaceWaitMax), Instant{} + last - planned.at);
+  if (!planned.waits_for_place()) planned.within.reset();
+}
+
 void add_random(const Scenario& scenario, uint64_t seed, const Nodes& nodes, sim::FaultPlan& plan) {
   const RandomFaults& random = scenario.faults.random;
   Draws swarm(seed, stream_id("fault.swarm"), 0);
@@ -197,6 +212,7 @@ void add_random(const Scenario& scenario, uint64_t seed, const Nodes& nodes, sim
         planned.role = draw_role(scenario, draws);
         hit = {NodeId{}};
       }
+      draw_place(scenario, fault, draws, planned);
       add_fault(scenario, planned, hit, plan);
     }
   }

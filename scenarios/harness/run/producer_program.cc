@@ -51,9 +51,10 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
         producer_(env, config_, kNumber, *this) {
     if (!config_.transactional_id.empty())
       transactions_.emplace(env, config_, producer_, client_.abort_every);
-    for (int64_t rank = 1; rank <= client_.keys.count; ++rank) {
-      zipf_total_ += kZipfUnit / static_cast<uint64_t>(rank);
-      zipf_sums_.push_back(zipf_total_);
+    if (client_.keys.distribution != KeyDistribution::kZipf) return;
+    for (int64_t key = 0; key < client_.keys.count; key += keys_like(key)) {
+      zipf_steps_.emplace_back(zipf_total_, key);
+      zipf_total_ += weight_of(key) * static_cast<uint64_t>(keys_like(key));
     }
   }
 
@@ -77,6 +78,14 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
   void request_stop() override { time_.request_stop(); }
 
  private:
+  static uint64_t weight_of(int64_t key) {
+    return std::max<uint64_t>(1, kZipfUnit / static_cast<uint64_t>(key + 1));
+  }
+  // Returns how many keys from this one on share its weight, which is then at most 0.1% too high.
+  int64_t keys_like(int64_t key) const {
+    return std::clamp<int64_t>(key / 1000, 1, client_.keys.count - key);
+  }
+
   static constexpr uint64_t kNumber = 1;  // of the producer in events
   static constexpr uint64_t kZipfUnit = uint64_t{1} << 32;
 
@@ -193,7 +202,9 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       case KeyDistribution::kUniform: return static_cast<int64_t>(keys_.below(count));
       case KeyDistribution::kZipf: {
         const uint64_t point = keys_.below(zipf_total_);
-        return std::upper_bound(zipf_sums_.begin(), zipf_sums_.end(), point) - zipf_sums_.begin();
+        const auto [from, key] =
+            *std::prev(std::ranges::upper_bound(zipf_steps_, std::pair(point, INT64_MAX)));
+        return key + static_cast<int64_t>((point - from) / weight_of(key));
       }
     }
     UNREACHABLE();
@@ -211,7 +222,8 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
   Draws fields_;
   Draws lateness_;
   uint64_t zipf_total_ = 0;
-  std::vector<uint64_t> zipf_sums_;
+  std::vector<std::pair<uint64_t, int64_t>>
+      zipf_steps_;  // the weight of all before a key, and the key
   // Unique for each process of each producer. The checkers identify records by it.
   std::string value_prefix_;
   const client::ProducerConfig config_;

@@ -157,13 +157,31 @@ class SetUpProgram final : public sim::Program {
     co_return Result<void>{};
   }
 
+  // Kafka's controllers write at most 10,000 records for a request: topics, settings and
+  // partitions.
   Task<Result<void>> make_topics() {
+    constexpr int64_t kRecordsMax = 10'000;
+    std::vector<std::vector<client::NewTopic>> requests(1);
+    int64_t records = 0;
+    for (const Topic& topic : scenario_.topics) {
+      if (is_made_later(scenario_, topic.name)) continue;
+      const int64_t own = 1 + std::ssize(topic.config) + topic.partitions;
+      if (records > 0 && records + own > kRecordsMax) {
+        requests.emplace_back();
+        records = 0;
+      }
+      records += own;
+      requests.back().push_back(as_new(scenario_, topic));
+    }
+    for (std::vector<client::NewTopic>& topics : requests)
+      if (signals_.set_up_error.empty()) CO_TRY(co_await create(std::move(topics)));
+    co_return Result<void>{};
+  }
+
+  Task<Result<void>> create(std::vector<client::NewTopic> topics) {
     while (true) {
-      std::vector<client::NewTopic> topics;
-      for (const Topic& topic : scenario_.topics)
-        if (!is_made_later(scenario_, topic.name)) topics.push_back(as_new(scenario_, topic));
       const Result<std::vector<client::TopicResult>> results =
-          co_await admin_.create_topics(std::move(topics));
+          co_await admin_.create_topics(topics);
       if (!results) {
         signals_.set_up_error = results.error().to_string();
         co_return Result<void>{};
@@ -192,12 +210,14 @@ class SetUpProgram final : public sim::Program {
       for (int64_t i = 0; i < topic.partitions && !is_made_later(scenario_, topic.name); ++i)
         missing.insert({topic.name, static_cast<int32_t>(i)});
     while (true) {
-      std::vector<TopicPartition> asked(missing.begin(), missing.end());
+      // Brokers create their logs in this order, so it would be no use to ask for all each time.
+      const auto count = std::min<ptrdiff_t>(std::ssize(missing), 1000);
+      std::vector<TopicPartition> asked(missing.begin(), std::next(missing.begin(), count));
       const client::Consumer::FoundOffsets found =
           co_await consumer_.offsets_for(std::move(asked), wire::kLatestTimestamp);
       for (const auto& [partition, offset] : found.offsets) missing.erase(partition);
       if (missing.empty()) co_return Result<void>{};
-      CO_TRY(co_await env_.sleep(kRetryAfter));
+      if (std::ssize(found.offsets) < count) CO_TRY(co_await env_.sleep(kRetryAfter));
     }
   }
 

@@ -15,12 +15,14 @@
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/phases.h"
+#include "scenarios/harness/run/program_places.h"
 #include "scenarios/harness/run/queue_accounts.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/request_errors.h"
 #include "scenarios/harness/run/stalls.h"
 #include "scenarios/harness/run/stream_checks.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/size.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -83,6 +85,7 @@ class Run {
   Run(const Scenario& scenario, const RunOptions& options, RunResult& result)
       : scenario_(scenario),
         result_(result),
+        goes_on_(options.goes_on),
         security_(scenario.security.protocol == Protocol::kPlaintext
                       ? nullptr
                       : std::make_unique<RunSecurity>(scenario, options.seed, signals_)),
@@ -91,6 +94,8 @@ class Run {
         pace_(world_.kernel()),
         run_nodes_(scenario, options.seed, world_, signals_, options.wrap) {
     signals_.security = security_.get();
+    signals_.places = &places_;
+    if (!options.keep_choices) world_.kernel().keep_no_choices();
     if (!scenario.errors.empty()) {
       errors_.emplace(server::ScriptedErrors::Host{.now = [this] { return now(); }});
       signals_.errors = &*errors_;
@@ -99,6 +104,11 @@ class Run {
     world_.set_roles([this](const std::string& role) {
       return find_holder(scenario_, world_, *parse_role(role));
     });
+  }
+
+  void report_progress() {
+    const Duration end = signals_.is_set_up ? signals_.workload_end - signals_.begin : Duration{};
+    if (!goes_on_({phase_, now(), end})) world_.kernel().stop("interrupted");
   }
 
   // Runs the set-up, until the clients have been started.
@@ -114,9 +124,13 @@ class Run {
     if (!is_large) begin_at(Instant{});
     run_nodes_.start_brokers();
     run_nodes_.start_set_up();
-    const Duration set_up_max = is_large ? kLargeSetUpMax : kSetUpMax;
+    const Duration set_up_max =
+        is_large ? kLargeSetUpMax + milliseconds(30) * (size_of(scenario_).replicas /
+                                                        std::ssize(scenario_.cluster.brokers))
+                 : kSetUpMax;
     pace_.run_until(Instant{} + set_up_max,
                     [&] { return signals_.is_set_up || !signals_.set_up_error.empty(); });
+    if (kernel.is_stopped()) return give_up("set-up: " + kernel.stop_reason());
     if (!signals_.is_set_up && signals_.set_up_error.empty())
       signals_.set_up_error = "the topics did not become usable";
     if (!signals_.is_set_up) return give_up("set-up: " + signals_.set_up_error);
@@ -128,6 +142,7 @@ class Run {
       const Result<size_t> added = errors_->add(to_scripted(error));
       if (!added) return give_up("errors: " + added.error().detail);
     }
+    phase_ = "workload and faults";
     run_nodes_.start_clients();
   }
 
@@ -181,12 +196,15 @@ class Run {
     sim::Kernel& kernel = world_.kernel();
     advance(scenario_.time);
     if (kernel.is_stopped()) return give_up(kernel.stop_reason());
+    phase_ = "recovery";
+    result_.places = places_.list(signals_.begin);
     world_.heal();
     if (errors_) errors_->clear();
     note(history::TailStarted{.settle_ns = scenario_.settle.ns, .bound_ns = kOperationBound.ns});
     pace_.run_until(signals_.workload_end);
     pace_.run_until(signals_.workload_end + kFlushMax,
                     [&] { return signals_.producers_running.empty(); });
+    phase_ = "reading back";
     run_nodes_.start_audit();
     const auto is_read = [&] { return signals_.is_audited && signals_.are_streams_read; };
     do {
@@ -249,11 +267,14 @@ class Run {
 
   const Scenario& scenario_;
   RunResult& result_;
+  const std::function<bool(const RunProgress&)>& goes_on_;
+  std::string_view phase_ = "set-up";
   sim::NullSink unwatched_;
   RunSignals signals_;
   const std::unique_ptr<RunSecurity> security_;  // null: no authentication or encryption
   std::optional<server::ScriptedErrors> errors_;
   sim::World world_;
+  ProgramPlaces places_{world_};
   Pacemaker pace_;
   RunNodes run_nodes_;
 };
@@ -264,7 +285,7 @@ bool is_earlier(const sim::PlannedFault& a, const sim::PlannedFault& b) {
 
 }  // namespace
 
-struct Session::State {
+struct Session::State final : sim::EventObserver {
   State(const Scenario& wanted, const RunOptions& run_options, LateFaults late_faults)
       : options(run_options) {
     result.seed = options.seed;
@@ -294,8 +315,19 @@ struct Session::State {
     }
     if (options.observer != nullptr) result.recorder->add_observer(*options.observer);
     run.emplace(scenario, options, result);
+    if (options.goes_on) result.recorder->add_observer(*this);
     run->start();
   }
+
+  // Real programs cause few events in much time.
+  void on_event(const sim::EventView&) override {
+    if (--events_to_report > 0 || is_over || !run) return;
+    events_to_report = scenario.host == nullptr ? 4096 : 1;
+    run->report_progress();
+  }
+
+  int events_to_report = 0;
+  bool is_over = false;
 
   const RunOptions options;
   Scenario scenario;
@@ -362,6 +394,7 @@ RunResult Session::finish() {
   State& state = *state_;
   state.run->end();
   state.run->sum_up(state.options);
+  state.is_over = true;
   state.run.reset();
   RunResult result = std::move(state.result);
   result.played = state.scenario;

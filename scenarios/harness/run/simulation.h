@@ -36,6 +36,13 @@ enum class Watch : uint8_t {
   kCheckers,
 };
 
+// How far a run has come.
+struct RunProgress {
+  std::string_view phase;  // such as "set-up"
+  Duration time;  // since the start of the workload; in the set-up, since that of the simulation
+  Duration end;   // of the workload; 0 in the set-up
+};
+
 struct RunOptions {
   uint64_t seed = 1;
   bool keep_events = false;
@@ -57,6 +64,10 @@ struct RunOptions {
   // the run.
   sim::EventObserver* observer = nullptr;
   sim::Wiretap* wiretap = nullptr;  // may be null; must outlive the run
+  bool keep_choices = true;         // a recorded run needs them
+  // Called after every few thousand events. If it returns false, the run stops and is judged so
+  // far.
+  std::function<bool(const RunProgress&)> goes_on{};
 };
 
 // A request that a broker failed on demand.
@@ -66,6 +77,14 @@ struct FailedRequest {
   std::string api;
   std::string client;
   std::string error;
+};
+
+// A kind of place at which a fault could have struck an application.
+struct PassedPlace {
+  std::string client;
+  std::string place;  // "before the Produce to orders"
+  uint64_t count = 0;
+  Duration middle;  // the time of the middle passage
 };
 
 struct RunResult {
@@ -80,6 +99,7 @@ struct RunResult {
   std::vector<sim::FaultEffects> effects;      // in the order of the plan
   std::vector<FailedRequest> failed_requests;  // on demand, in order
   std::vector<uint64_t> choices;
+  std::vector<PassedPlace> places;  // until the faults were healed
   bool replay_on_track = true;
   Duration simulated;
   // Why the run stopped early: a livelock, a failed set-up, or an audit that did not finish. Empty

@@ -50,7 +50,7 @@ class Adviser {
         group != client.config.end() && stall_.clients.contains("group " + group->second);
     const auto lower_to = [&](std::string_view name, int64_t value) {
       if (client_integer(client, name) > value)
-        add("", fmt::format("clients.{}.config.{}={}", client.id, name, value));
+        of_clients_[{client.type, fmt::format("config.{}={}", name, value)}].push_back(client.id);
     };
     if (cause_.kind == Cause::kOpenTransaction && client.config.contains("transactional.id"))
       lower_to(cause_.setting, 10'000);
@@ -65,6 +65,19 @@ class Adviser {
                          broker_integer(scenario_, "group.min.session.timeout.ms")}));
     if ((is_member || stall_.clients.contains(client.id)) && cause_.setting == "request.timeout.ms")
       lower_to(cause_.setting, 5000);
+  }
+
+  // Many clients of one type get one setting for all of that type.
+  void finish() {
+    constexpr size_t kNamedMax = 8;
+    for (const auto& [key, ids] : of_clients_) {
+      const auto& [type, set] = key;
+      if (ids.size() > kNamedMax && type != ClientType::kProcessor && !set.contains("transaction"))
+        add("", fmt::format("clients[every={}].{}",
+                            type == ClientType::kProducer ? "producer" : "consumer", set));
+      else
+        for (const std::string& id : ids) add("", fmt::format("clients.{}.{}", id, set));
+    }
   }
 
  private:
@@ -111,6 +124,7 @@ class Adviser {
   const Scenario& scenario_;
   check::Stall& stall_;
   const Cause& cause_;
+  std::map<std::pair<ClientType, std::string>, std::vector<std::string>> of_clients_;
 };
 
 }  // namespace
@@ -119,6 +133,7 @@ void advise(const Scenario& scenario, check::Stall& stall) {
   Adviser adviser(scenario, stall);
   adviser.of_cluster();
   for (const Client& client : scenario.clients) adviser.of_client(client);
+  adviser.finish();
 }
 
 }  // namespace faultline::scenarios

@@ -151,6 +151,10 @@ std::string lockout_in(const sim::EventView& event) {
 }
 
 void Denials::on_event(const sim::EventView& event) {
+  const uint16_t kind = event.header.kind;
+  if (kind != server::ConnectionClosed::kType.id && kind != server::BrokerLog::kType.id &&
+      kind != server::RequestFailed::kType.id)
+    return;
   std::string text = lockout_in(event);
   check::deliver<check::EventTypes<server::RequestFailed>>(
       event, [&](const server::RequestFailed& failed) {

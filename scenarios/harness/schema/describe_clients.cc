@@ -177,6 +177,12 @@ void describe_application(Visitor& v, Client& client, bool applies) {
               .applies = applies,
               .applies_to = kApplications},
              client.call_time, {.min = 0, .max = seconds(1).ns});
+  v.boolean({.name = "disk",
+             .doc = "Whether the program's files are on a simulated disk, where syncs take time. A "
+                    "fault of its disk or a power loss turns this on.",
+             .applies = applies,
+             .applies_to = kApplications},
+            client.has_disk);
   v.duration({.name = "delivery_timeout",
               .doc = "delivery.timeout.ms of the program's producers, if it sets one: they ignore "
                      "responses that come later.",

@@ -189,6 +189,23 @@ void describe_victims(Visitor& v, Fault& fault) {
           .applies_to = kinds_with(sim::kTakesRack),
           .default_text = "one node"},
          fault.rack, Names::kRack);
+  const bool is_sudden = fault.kind == FaultKind::kKill || fault.kind == FaultKind::kPowerLoss;
+  v.text(
+      {.name = "place",
+       .doc =
+           "Makes the fault wait until an application is at such a place: \"before the Produce to "
+           "orders\". With \"any\", the seed draws one. With \"none\", it strikes at its time.",
+       .applies = is_sudden,
+       .applies_to = "kill, power_loss",
+       .default_text = "\"any\" for three of four random faults, otherwise \"none\""},
+      fault.place, Names::kAnything);
+  v.duration_or({.name = "within",
+                 .doc = "How long the fault waits for its place, before it strikes anywhere.",
+                 .applies = is_sudden,
+                 .applies_to = "kill, power_loss",
+                 .default_text = "10s for random faults, otherwise no limit",
+                 .is_default = !fault.within},
+                fault.within, "any", kTime);
 }
 
 void describe_planned(Visitor& v, Fault& fault) {

@@ -11,6 +11,7 @@
 
 #include "model/check/properties.h"
 #include "scenarios/harness/schema/short_forms.h"
+#include "scenarios/harness/schema/size.h"
 
 namespace faultline::scenarios {
 
@@ -340,14 +341,14 @@ void describe(Visitor& v, Scenario& scenario) {
       scenario.topics, describe_topic,
       [](Topic& topic, std::string_view name) { topic.name = name; },
       [](const Topic& topic) { return topic.name; },
-      {.item = "topic", .is_map = true, .key_doc = "The topic's name."});
+      {.item = "topic", .count_max = kTopicsMax, .is_map = true, .key_doc = "The topic's name."});
   v.map<Stream>(
       {.name = "streams", .doc = "Stream processing jobs, by name."}, scenario.streams,
       describe_stream, [](Stream& stream, std::string_view name) { stream.topology.name = name; },
       [](const Stream& stream) { return stream.topology.name; },
       {.item = "stream", .count_max = 100, .is_map = true, .key_doc = "The stream's name."});
   v.list<Client>({.name = "clients", .doc = "The programs that write and read."}, scenario.clients,
-                 describe_client, {.item = "client", .count_max = 100});
+                 describe_client, {.item = "client", .count_max = kClientsMax});
   v.list<Operation>(
       {.name = "operations",
        .doc = "Operations that an administrator performs during the run with Kafka's tools."},

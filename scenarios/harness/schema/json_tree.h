@@ -58,7 +58,7 @@ struct JsonParse {
 };
 
 inline constexpr size_t kJsonDepthMax = 64;
-inline constexpr size_t kJsonBytesMax = 16 << 20;
+inline constexpr size_t kJsonBytesMax = 64 << 20;
 
 JsonParse parse_json(std::string_view text, int source = 0);
 

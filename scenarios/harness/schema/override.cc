@@ -211,6 +211,21 @@ JsonValue* find_place(JsonValue& root, std::string_view text, Place at, bool is_
   return target;
 }
 
+// "clients[every=producer].acks" stands for all clients of that type.
+std::vector<Override> for_every_client(const JsonValue& root, const Override& change) {
+  std::vector<Override> each;
+  const JsonMember* clients = root.find("clients");
+  if (clients == nullptr || !change.path.starts_with("clients[every=")) return each;
+  for (size_t i = 0; i < clients->value.items.size(); ++i) {
+    const JsonMember* type = clients->value.items[i].find("type");
+    const std::string start =
+        fmt::format("clients[every={}]", type == nullptr ? "" : type->value.text);
+    if (change.path.starts_with(start))
+      each.emplace_back(change).path.replace(0, start.size(), fmt::format("clients[{}]", i));
+  }
+  return each;
+}
+
 // Replaces `target`, and warns of the keys that this removes. --app changes only the command of a
 // client that is an application already.
 void replace_value(JsonValue& target, JsonValue value, const Override& change, Report& report) {
@@ -252,6 +267,10 @@ JsonValue* find_value(JsonValue& root, std::string_view path, Place at, Report& 
 
 void apply_override(JsonValue& root, const Override& change, int source, Report& report) {
   const Place at{.source = source, .line = 1, .column = 1};
+  if (const std::vector<Override> each = for_every_client(root, change); !each.empty()) {
+    for (const Override& one : each) apply_override(root, one, source, report);
+    return;
+  }
   const int column = static_cast<int>(change.path.size()) + 2;
   JsonValue value = value_of(change.value, {.source = source, .line = 1, .column = column});
   const bool is_item = value.type == JsonType::kObject && value.find("id") != nullptr;

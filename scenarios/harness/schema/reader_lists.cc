@@ -194,7 +194,7 @@ void Reader::items(const Key& key, Items& items, const ItemRules& rules) {
     refuse(*found, path,
            {fmt::format("this version supports at most {} {}{}", rules.count_max, rules.item,
                         rules.count_max == 1 ? "" : "s"),
-            {}});
+            fmt::format("reduce the number of {}s", rules.item)});
     return;
   }
   if (!rules.is_map) {

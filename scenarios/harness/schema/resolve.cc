@@ -12,6 +12,7 @@
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/outages.h"
+#include "scenarios/harness/schema/size.h"
 #include "scenarios/harness/schema/software.h"
 #include "scenarios/harness/schema/suggest.h"
 #include "scenarios/harness/schema/units.h"
@@ -44,6 +45,8 @@ bool has_only(std::string_view text, std::string_view extra) {
 
 class Resolver {
  public:
+  using NameList = std::vector<std::string_view>;
+
   Resolver(Scenario& scenario, const Places& places, Report& report)
       : scenario_(scenario), places_(places), report_(report) {
     // First, because views of the names follow.
@@ -59,7 +62,7 @@ class Resolver {
   void configs(const ConfigValues& values, const std::string& path);
   void disk();
   void topics();
-  void unused(const Topic& topic, const std::string& path);
+  void unused(const Topic& topic, const NameList& used, const std::string& path);
   void client(const Client& client, const std::string& path);
   void applications();
   void streams();
@@ -69,13 +72,12 @@ class Resolver {
   void planned(Fault& fault, const std::string& path);
   void fault_ids();
   void victim(const Fault& fault, const std::string& path);
+  void place(const Fault& fault, const std::string& path);
   void parties(Fault& fault, const std::string& path);
   void random();
   void expectation();
 
  private:
-  using NameList = std::vector<std::string_view>;
-
   void error(const std::string& path, std::string message, std::string hint = {}) {
     report_.error(places_.find(path), path, std::move(message), std::move(hint));
   }
@@ -85,7 +87,9 @@ class Resolver {
   // Returns whether the name is in the list. Reports an error if not.
   bool known(std::string_view name, const NameList& names, std::string_view what,
              const std::string& path) {
-    if (std::ranges::find(names, name) != names.end()) return true;
+    if (&names == &topics_ ? std::ranges::binary_search(names, name)
+                           : std::ranges::count(names, name) > 0)
+      return true;
     // If the list itself could not be read, that has been reported; missing names are no further
     // mistake.
     const bool is_unread = names.empty() || (what == "node" && brokers_.empty());
@@ -151,6 +155,19 @@ void Resolver::disk() {
 }
 
 void Resolver::topics() {
+  if (const int64_t count = size_of(scenario_).partitions; count > kPartitionsMax)
+    return error("topics",
+                 fmt::format("{} partitions in all; this version supports at most {}", count,
+                             kPartitionsMax),
+                 "reduce the number of topics, or their partitions");
+  NameList used;
+  for (const Client& client : scenario_.clients) {
+    used.insert(used.end(), client.topics.begin(), client.topics.end());
+    if (!client.to.empty()) used.push_back(client.to);
+  }
+  for (const Stream& stream : scenario_.streams)
+    for (const std::string_view name : streams::topics_of(stream.topology)) used.push_back(name);
+  std::ranges::sort(used);
   const auto brokers = static_cast<int64_t>(scenario_.cluster.brokers.size());
   for (const Topic& topic : scenario_.topics) {
     const std::string path = "topics." + topic.name;
@@ -164,7 +181,7 @@ void Resolver::topics() {
             fmt::format("{} replicas need {} brokers; there {} {}", topic.replication,
                         topic.replication, brokers == 1 ? "is" : "are", brokers));
     }
-    unused(topic, path);
+    unused(topic, used, path);
     configs(topic.config, path + ".config");
     const int64_t in_sync = topic_integer(scenario_, topic, "min.insync.replicas");
     // Otherwise a typo such as "replicaton" may be the real mistake.
@@ -180,16 +197,10 @@ void Resolver::topics() {
 }
 
 // Warns about a topic that no client uses if its name looks misspelt or comes from an override.
-void Resolver::unused(const Topic& topic, const std::string& path) {
-  NameList used;
-  for (const Client& client : scenario_.clients) {
-    used.insert(used.end(), client.topics.begin(), client.topics.end());
-    if (!client.to.empty()) used.push_back(client.to);
-  }
-  for (const Stream& stream : scenario_.streams)
-    for (const std::string_view name : streams::topics_of(stream.topology)) used.push_back(name);
-  if (used.empty() || std::ranges::find(used, topic.name) != used.end()) return;
-  const std::string meant = did_you_mean(topic.name, used);
+void Resolver::unused(const Topic& topic, const NameList& used, const std::string& path) {
+  if (used.empty() || std::ranges::binary_search(used, std::string_view(topic.name))) return;
+  // In a large cluster, similar names are no sign of a mistake.
+  const std::string meant = topics_.size() > 100 ? "" : did_you_mean(topic.name, used);
   const bool is_from_file = places_.find(path).source == 0;
   if (meant.empty() && is_from_file) return;
   warning(path, fmt::format("no client uses topic \"{}\"{}", topic.name, meant));
@@ -336,9 +347,18 @@ void Resolver::victim(const Fault& fault, const std::string& path) {
   if (client == scenario_.clients.end()) return;
   const sim::FaultTraits& kind = sim::traits(fault.kind);
   using enum sim::FaultTarget;
+  constexpr FaultKind kOfFiles[] = {
+      FaultKind::kPowerLoss,  FaultKind::kDiskFull,  FaultKind::kFsyncError, FaultKind::kReadError,
+      FaultKind::kWriteError, FaultKind::kDiskStall, FaultKind::kDiskSlow};
+  if (client->type == ClientType::kApplication && std::ranges::count(kOfFiles, fault.kind) > 0) {
+    client->has_disk = true;
+    return;
+  }
   if (kind.target == kMachine || kind.target == kDisk) {
     error(path + ".node",
-          fmt::format("{} can only hit brokers, but \"{}\" is a client", kind.name, fault.node),
+          fmt::format("{} can only hit brokers{}, but \"{}\" is a client", kind.name,
+                      std::ranges::count(kOfFiles, fault.kind) > 0 ? " and applications" : "",
+                      fault.node),
           fmt::format("brokers: {}", fmt::join(brokers_, ", ")));
   } else if (kind.target == kProcess && !can_restart(*client)) {
     error(path + ".node",
@@ -346,7 +366,24 @@ void Resolver::victim(const Fault& fault, const std::string& path) {
   }
 }
 
+void Resolver::place(const Fault& fault, const std::string& path) {
+  const auto client = std::ranges::find(scenario_.clients, fault.node, &Client::id);
+  const bool is_program =
+      client != scenario_.clients.end() && client->type == ClientType::kApplication;
+  const bool may_wait = fault.waits_for_place() ||
+                        (is_program && fault.place.empty() && path.starts_with("faults.random"));
+  if (fault.within && !may_wait) warning(path + ".within", "has no effect without a \"place\"");
+  if (!fault.waits_for_place()) return;
+  if (!is_program)
+    error(path + ".place", "only an application has places", "name one as the \"node\"");
+  else if (fault.place != Fault::kAnyPlace && !fault.place.starts_with("before ") &&
+           !fault.place.starts_with("after "))
+    error(path + ".place", fmt::format("{} is not a place", json_quoted(fault.place)),
+          "\"any\", \"none\", or one that `faultline check --each-place` lists");
+}
+
 void Resolver::parties(Fault& fault, const std::string& path) {
+  place(fault, path);
   for (const Objection& each : objections_to(fault, scenario_))
     error(path + each.key, each.message, each.hint);
   if (!fault.latency.points.empty())

@@ -58,6 +58,10 @@ void resolve_errors(const Scenario& scenario, const Places& places, Report& repo
       report.error(places.find(path + ".error"), path + ".error",
                    "this error needs a delay: the time for which clients are told to wait",
                    "add \"delay\": \"2s\"");
+    if (error.error == "delay" && error.delay <= Duration{})
+      report.error(places.find(path + ".error"), path + ".error",
+                   "this error needs a delay: the time for which the response is held back",
+                   "add \"delay\": \"2s\"");
     check(path + ".topic", "topic", error.topic, topics, "");
     if (error.at >= scenario.time)
       report.error(places.find(path + ".at"), path + ".at",

@@ -161,6 +161,7 @@ struct Client {
   Duration call_time = microseconds(1);  // cost of each system call of the program
   int64_t exit = kAnyExit;  // exit code that the program must end with; see run/application_ends.h
   Duration delivery_timeout = seconds(120);  // delivery.timeout.ms of its producers
+  bool has_disk = false;                     // its files are on a simulated disk
 
   // Kafka's client configuration under Kafka's names ("acks", "linger.ms", "fetch.min.bytes"). The
   // short keys of the file (acks, idempotence, linger, batch_size, compression) are stored here,

@@ -6,7 +6,7 @@
 
 namespace faultline::scenarios {
 
-inline constexpr int64_t kCopiesMax = 1000;
+inline constexpr int64_t kCopiesMax = 20'000;
 
 // Parses JSON, or YAML if the file has such a name or a line begins with a key of scenarios.
 JsonParse parse_tree(std::string_view text, std::string_view file_name);

@@ -93,8 +93,12 @@ std::span<const AnsweredCall> socket_calls();
 std::span<const AnsweredCall> disk_calls();
 std::span<const AnsweredCall> missing_calls();
 
-// Returns all of the above that must stop a guest. `disk` may be null.
-std::vector<HeldCall> all_held_calls(const GuestDisk* disk);
-const AnsweredCall* find_call(const SystemCall& call);
+// Returns what the call is about to do to a file, if it is a sync, a rename or a deletion.
+std::optional<FileEffect> file_effect_of(const Caller& caller);
+
+// Returns all calls of these tables that must stop a guest.
+std::vector<HeldCall> all_held_calls(const Options& options);
+// `has_real_file`: the first argument is a file on a disk that can fail.
+const AnsweredCall* find_call(const SystemCall& call, bool has_real_file);
 
 }  // namespace faultline::guest

@@ -38,10 +38,19 @@ std::string opened_file(const Caller& caller) {
   return std::filesystem::read_symlink(caller.place_of(int64_t{caller.descriptor()}), error);
 }
 
+std::string synced_file(const Caller& caller) {
+  return caller.call().number == SYS_msync ? mapped_file(caller, caller.arg(0))
+                                           : opened_file(caller);
+}
+
 Task<int64_t> sync_file(Caller& caller) {
-  std::string path =
-      caller.call().number == SYS_msync ? mapped_file(caller, caller.arg(0)) : opened_file(caller);
-  return caller.system.options.disk->complete(Operation::kSync, std::move(path), 0, 0);
+  GuestDisk* const disk = caller.system.options.disk;
+  caller.keeps_turn = disk == nullptr;  // the call was held only to be reported
+  const bool is_of_all = caller.call().number == SYS_sync || caller.call().number == SYS_syncfs;
+  // The disks of the real machine need not be synced as a whole.
+  if (disk == nullptr) co_return is_of_all ? 0 : kKernelDoesIt;
+  std::string path = is_of_all ? std::string(GuestDisk::kAllFiles) : synced_file(caller);
+  co_return co_await disk->complete(Operation::kSync, std::move(path), 0, 0);
 }
 
 // A call that transfers a part of what was asked for, as any call may do. The arguments of the
@@ -70,10 +79,13 @@ int64_t size_of_buffers(const Caller& caller) {
   return static_cast<int64_t>(size);
 }
 
-// Returns where this write begins. The file /proc/N/fdinfo/N begins with "pos: 42" and "flags: 02".
-int64_t offset_of_write(const Caller& caller, const std::string& path) {
-  if (caller.call().number == SYS_pwrite64 || caller.call().number == SYS_pwritev)
-    return static_cast<int64_t>(caller.arg(3));
+struct Write {
+  int64_t offset = 0;
+  bool is_synced = false;  // the file was opened with O_SYNC or O_DSYNC
+};
+
+// The file /proc/N/fdinfo/N begins with "pos: 42" and "flags: 02".
+Write write_of(const Caller& caller, const std::string& path) {
   std::ifstream info("/proc/" + std::to_string(caller.thread.real) + "/fdinfo/" +
                      std::to_string(caller.descriptor()));
   std::string name;
@@ -81,8 +93,11 @@ int64_t offset_of_write(const Caller& caller, const std::string& path) {
   unsigned flags = 0;
   info >> name >> position >> name >> std::oct >> flags;
   std::error_code error;
-  return (flags & O_APPEND) == 0 ? position
-                                 : static_cast<int64_t>(std::filesystem::file_size(path, error));
+  if (caller.call().number == SYS_pwrite64 || caller.call().number == SYS_pwritev)
+    position = static_cast<int64_t>(caller.arg(3));
+  else if ((flags & O_APPEND) != 0)
+    position = static_cast<int64_t>(std::filesystem::file_size(path, error));
+  return {position, (flags & O_DSYNC) != 0};
 }
 
 template <Operation kOperation, bool kHasBuffers = false>
@@ -90,9 +105,14 @@ Task<int64_t> transfer(Caller& caller) {
   const int64_t size = kHasBuffers ? size_of_buffers(caller) : static_cast<int64_t>(caller.arg(2));
   const Instant begin = caller.system.env.clock.now();
   std::string path = opened_file(caller);
-  const int64_t offset = kOperation == Operation::kWrite ? offset_of_write(caller, path) : 0;
-  const int64_t done =
-      co_await caller.system.options.disk->complete(kOperation, std::move(path), offset, size);
+  const Write write = kOperation == Operation::kWrite ? write_of(caller, path) : Write{};
+  GuestDisk& disk = *caller.system.options.disk;
+  const int64_t done = co_await disk.complete(kOperation, path, write.offset, size);
+  if (write.is_synced && done == size) {
+    const int64_t written = caller.perform(caller.call());
+    const int64_t synced = co_await disk.complete(Operation::kSync, std::move(path), 0, 0);
+    co_return synced < 0 ? synced : written;
+  }
   // Without a fault, the call is as if the kernel had served it without a stop.
   caller.keeps_turn = done == size && caller.system.env.clock.now() == begin;
   if (done == size) co_return kKernelDoesIt;
@@ -102,6 +122,8 @@ Task<int64_t> transfer(Caller& caller) {
 constexpr AnsweredCall kDiskCalls[] = {
     {SYS_fsync, "fsync", Held::kForDisk, nullptr, &sync_file},
     {SYS_fdatasync, "fdatasync", Held::kForDisk, nullptr, &sync_file},
+    {SYS_sync, "sync", Held::kForDisk, nullptr, &sync_file},
+    {SYS_syncfs, "syncfs", Held::kForDisk, nullptr, &sync_file},
     {SYS_msync, "msync", Held::kForDisk, nullptr, &sync_file},
     {SYS_read, "read", Held::kForFaults, nullptr, &transfer<Operation::kRead>},
     {SYS_pread64, "pread64", Held::kForFaults, nullptr, &transfer<Operation::kRead>},
@@ -114,6 +136,33 @@ constexpr AnsweredCall kDiskCalls[] = {
 };
 
 }  // namespace
+
+std::optional<FileEffect> file_effect_of(const Caller& caller) {
+  using enum FileEffect::Kind;
+  std::error_code error;
+  const auto text = [&](size_t number) { return caller.memory().text(caller.arg(number)); };
+  const auto deletion = [&](const std::string& path, int folder) {
+    return std::filesystem::is_regular_file(caller.place_of(path, folder), error)
+               ? std::optional(FileEffect{kDeletion, path})
+               : std::nullopt;
+  };
+  switch (caller.call().number) {
+    case SYS_rename: return FileEffect{kRename, text(1)};
+    case SYS_renameat:
+    case SYS_renameat2: return FileEffect{kRename, text(3)};
+    case SYS_unlink: return deletion(text(0), AT_FDCWD);
+    case SYS_unlinkat: return deletion(text(1), caller.descriptor());
+    case SYS_fsync:
+    case SYS_fdatasync:
+    case SYS_msync: {
+      const std::string path = synced_file(caller);
+      if (!path.starts_with('/')) return std::nullopt;
+      return FileEffect{std::filesystem::is_directory(path, error) ? kSyncOfFolder : kSync,
+                        caller.system.paths.to_guest(path)};
+    }
+    default: return std::nullopt;
+  }
+}
 
 std::span<const AnsweredCall> disk_calls() { return kDiskCalls; }
 

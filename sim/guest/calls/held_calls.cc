@@ -35,8 +35,9 @@ constexpr std::array kTables{&futex_calls,      &disk_calls,     &time_calls,   
                              &descriptor_calls, &transfer_calls, &waiting_calls, &socket_calls,
                              &missing_calls};
 
-bool is_held(Held when, const GuestDisk* disk) {
-  if (when == Held::kForDisk) return disk != nullptr;
+bool is_held(Held when, const Options& options) {
+  const GuestDisk* const disk = options.disk;
+  if (when == Held::kForDisk) return disk != nullptr || options.reports_effects;
   if (when == Held::kForFaults) return disk != nullptr && disk->can_fail();
   return true;
 }
@@ -45,16 +46,16 @@ bool is_held(Held when, const GuestDisk* disk) {
 
 std::span<const AnsweredCall> missing_calls() { return kMissingCalls; }
 
-std::vector<HeldCall> all_held_calls(const GuestDisk* disk) {
+std::vector<HeldCall> all_held_calls(const Options& options) {
   std::vector<HeldCall> calls;
   for (const auto table : kTables)
     for (const AnsweredCall& call : table())
-      if (is_held(call.when, disk)) calls.push_back({call.number, call.when});
+      if (is_held(call.when, options)) calls.push_back({call.number, call.when});
   return calls;
 }
 
-const AnsweredCall* find_call(const SystemCall& call) {
-  const bool has_real_file = is_of_kernel(static_cast<int32_t>(call.args[0]));
+const AnsweredCall* find_call(const SystemCall& call, bool has_real_file) {
+  has_real_file |= is_of_kernel(static_cast<int32_t>(call.args[0]));
   for (const auto table : kTables)
     for (const AnsweredCall& each : table())
       if (each.number == call.number && (each.when != Held::kForFaults || has_real_file))

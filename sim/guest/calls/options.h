@@ -18,6 +18,7 @@ namespace faultline::guest {
 class GuestDisk {
  public:
   enum class Operation : uint8_t { kRead, kWrite, kSync };
+  static constexpr std::string_view kAllFiles = "*";  // in place of the path of a sync
   virtual ~GuestDisk() = default;
   // Returns whether reads and writes can fail or stall. If they cannot, only syncs are completed
   // here. The answer must not change while the guest runs.
@@ -41,6 +42,7 @@ struct Options {
   WallTime real_begin{INT64_MAX};        // files changed since then have simulated times
   Duration call_time = microseconds(1);  // duration of a held call
   GuestDisk* disk = nullptr;             // must outlive the guest; null: the kernel syncs files
+  bool reports_effects = false;          // on files, to the observer
   std::string calls_file;                // lists each held call, for debugging; empty: none
 };
 
@@ -49,6 +51,15 @@ struct Connection {
   uint64_t number = 0;  // identifies it within the process
   uint16_t local_port = 0;
   uint16_t peer_port = 0;
+  uint32_t peer_host = 0;  // as in Addresses
+  bool is_accepted = false;
+};
+
+// A call that makes a change of files lasting.
+struct FileEffect {
+  enum class Kind : uint8_t { kSync, kSyncOfFolder, kRename, kDeletion };
+  Kind kind = Kind::kSync;
+  std::string path;  // as the guest sees it; for a rename, the new one
 };
 
 // Observes a guest from its own point of view: bytes are reported when the guest writes or reads
@@ -60,6 +71,12 @@ class GuestObserver {
   virtual void received(const Connection& connection, std::string_view bytes) = 0;
   // The program has ended. Returns whether to restart it, as a supervisor would.
   virtual bool ended(int exit_code) = 0;
+
+  // These report effects on the outside, and do not change the run.
+  virtual void will_send(const Connection&, std::string_view) {}
+  virtual void on_effect(const FileEffect&, bool /*is_after*/) {}
+  // Once this returns true, no thread runs any more and no call completes.
+  virtual bool is_halted() const { return false; }
 };
 
 }  // namespace faultline::guest

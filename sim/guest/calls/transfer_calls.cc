@@ -74,7 +74,9 @@ Connection connection_of(const StreamFile& stream) {
   constexpr uint64_t kAccepted = uint64_t{1} << 16;
   return {.number = stream.accepted > 0 ? kAccepted + stream.accepted : stream.local.port,
           .local_port = stream.local.port,
-          .peer_port = stream.peer.port};
+          .peer_port = stream.peer.port,
+          .peer_host = stream.peer.host,
+          .is_accepted = stream.accepted > 0};
 }
 
 bool may_wait(const File& file, uint64_t flags) {
@@ -120,6 +122,15 @@ Task<int64_t> receive(Caller& caller, Parts parts, uint64_t flags) {
   }
 }
 
+bool halts_before(const Caller& caller, const File& file, std::string_view bytes) {
+  GuestObserver* const observer = caller.system.observer;
+  const auto* stream = dynamic_cast<const StreamFile*>(&file);
+  if (observer == nullptr || stream == nullptr) return false;
+  if (stream->state() == StreamFile::State::kConnected)
+    observer->will_send(connection_of(*stream), bytes);
+  return observer->is_halted();
+}
+
 Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
   const Instant deadline = caller.deadline(&SocketTimeouts::send);
   int64_t done = 0;
@@ -129,6 +140,7 @@ Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
     if (dynamic_cast<KernelFile*>(file) != nullptr) co_return kKernelDoesIt;
     if (done > 0 && has_failed(*file)) co_return done;
     const std::string bytes = gather(caller.memory(), parts);
+    if (halts_before(caller, *file, bytes)) co_return kThreadIsOver;
     const int64_t size = file->write(bytes);
     if (size > 0) {
       const std::string_view sent = std::string_view(bytes).substr(0, static_cast<size_t>(size));

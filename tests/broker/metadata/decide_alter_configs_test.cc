@@ -207,7 +207,7 @@ TEST(DecideAlterConfigs, another_min_isr_makes_the_eligible_leaders_forgotten) {
 TEST(DecideAlterConfigs, another_min_isr_leaves_those_who_may_lead_where_nobody_does) {
   MetadataImage image = cluster();
   image.features[kEligibleLeadersName] = 1;
-  std::map<int32_t, PartitionImage>& partitions = image.topics.at("t").partitions;
+  auto& partitions = image.topics.at("t").partitions;
   partitions[0].replicas = partitions[1].replicas = {1, 2};
   partitions[0].eligible_leader_replicas = partitions[1].eligible_leader_replicas = {2};
   partitions[0].last_known_eligible = {1};

@@ -7,6 +7,8 @@
 
 #include "broker/history/programs.h"
 #include "scenarios/harness/guest/guest_host.h"
+#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/run/program_places.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/sim/guest/may_hold.h"
@@ -162,6 +164,85 @@ TEST_F(Applications, a_program_that_is_missing_ends_with_the_code_of_the_shell) 
 TEST_F(Applications, reach_brokers_by_their_names) {
   const Outcome outcome = play("bash -c 'echo >/dev/tcp/b1/9092 && echo there'");
   EXPECT_EQ(outcome.lines, std::vector<std::string>{"0 there"});
+}
+
+using Printed = std::vector<std::string>;
+
+// The program acts once, and shows its files after a restart.
+Printed files_after(const std::string& act, const std::string& fault) {
+  return play(
+             "cd /tmp; if [ -d d ]; then echo $(ls d) $(cat d/* | wc -c); else mkdir d; sync; cd "
+             "d; sleep 2; " +
+                 act + "; sleep 5; fi",
+             "", true, "", R"({"node": "app", )" + fault + "}")
+      .lines;
+}
+
+TEST_F(Applications, a_kill_strikes_just_before_or_after_an_effect) {
+  const auto at = [](const std::string& place) {
+    return files_after(": >a; : >j7; mv a b; rm j7; sync b; : >z",
+                       R"("at": "1s", "kind": "kill", "place": ")" + place + "\"");
+  };
+  EXPECT_EQ(at("before the rename to b"), Printed{"3 a j7 0"});
+  EXPECT_EQ(at("after the rename to b"), Printed{"3 b j7 0"});
+  EXPECT_EQ(at("before * was deleted"), Printed{"3 b j7 0"});
+  EXPECT_EQ(at("after * was deleted"), Printed{"3 b 0"});
+  EXPECT_EQ(at("after b was synced"), Printed{"3 b 0"});
+  EXPECT_EQ(at("after the rename to c"), Printed{});
+  EXPECT_EQ(at(R"(after the rename to c", "within": "3s)"), Printed{"5 b z 0"});
+}
+
+TEST_F(Applications, a_power_loss_takes_what_was_not_synced) {
+  const std::string fault = R"("at": "3s", "kind": "power_loss", "keep": "0%")";
+  EXPECT_EQ(files_after(": >a; sync a; echo paid >>a", fault), Printed{"4 a 0"});
+  EXPECT_EQ(files_after("echo paid >a; sync a", fault), Printed{"4 a 5"});
+  EXPECT_EQ(files_after("echo paid | dd of=a oflag=dsync status=none", fault), Printed{"4 a 5"});
+}
+
+TEST_F(Applications, a_full_disk_and_a_failing_sync_reach_the_program) {
+  const std::string act = "exec 2>/dev/null; echo paid >a || echo full; sync a || echo unsynced";
+  EXPECT_EQ(files_after(act, R"("at": "1s", "kind": "disk_full", "for": "5s")"), Printed{"2 full"});
+  EXPECT_EQ(files_after(act, R"("at": "1s", "kind": "fsync_error")"), Printed{"2 unsynced"});
+}
+
+TEST(ProgramPlaces, a_key_restores_purely_random_times) {
+  const auto aimed = [](const std::string& key) {
+    const ParseOutcome parsed = parse_scenario(
+        R"({"version": 1, "cluster": {"brokers": 1}, "topics": {"t": {}}, "clients": [)" +
+            client("app", "true", "") +
+            R"(], "faults": {"random": {"budget": {"kill": {"count": 100, "node": "app")" + key +
+            "}}}}",
+        "a.json");
+    EXPECT_TRUE(parsed.ok()) << parsed.to_string();
+    return std::ranges::count_if(derive_plan(parsed.scenario, 1).faults,
+                                 &sim::PlannedFault::waits_for_place);
+  };
+  EXPECT_GT(aimed("}"), 60);
+  EXPECT_LT(aimed("}"), 90);
+  EXPECT_EQ(aimed(R"(, "place": "none"})"), 0);
+}
+
+TEST_F(Applications, a_rare_kind_of_place_is_preferred) {
+  // One of 41 places in each round is the deletion.
+  int rare = 0;
+  for (uint64_t seed = 1; seed <= 200; ++seed) {
+    sim::NullSink sink;
+    sim::World world(seed, std::make_unique<sim::FifoChooser>(), sink, {});
+    sim::PlannedFault fault;
+    fault.place = "any";
+    fault.at = Instant{} + seconds(2);
+    world.add(fault);
+    ProgramPlaces places(world);
+    for (int step = 1;; ++step) {
+      world.kernel().run_until(Instant{} + milliseconds(10) * step);
+      if (!places.pass(fault.node, step % 41 == 0 ? "a was deleted" : "b was synced", true))
+        continue;
+      rare += step % 41 == 0 ? 1 : 0;
+      break;
+    }
+  }
+  EXPECT_GT(rare, 70);
+  EXPECT_LT(rare, 140);
 }
 
 }  // namespace

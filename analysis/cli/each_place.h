@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// `faultline check --each-place`: one run lists the kinds of places that the applications pass.
+// Then each kind gets a run with a kill there.
+#pragma once
+
+#include "analysis/cli/campaign_options.h"
+#include "analysis/cli/console.h"
+#include "analysis/cli/exit.h"
+
+namespace faultline::cli {
+
+Exit check_each_place(const CheckOptions& options, const Console& console);
+
+}  // namespace faultline::cli

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a long or large run needs on the command line: a warning about memory, its progress, and
+// Ctrl-C.
+#pragma once
+
+#include "analysis/cli/interrupt.h"
+#include "analysis/cli/waiting_line.h"
+#include "scenarios/harness/run/simulation.h"
+
+namespace faultline::cli {
+
+// Warns if `runs` runs of the scenario at a time will probably not fit into the memory.
+void warn_of_memory(const scenarios::Scenario& scenario, size_t runs, bool keeps_events,
+                    const Console& console);
+
+class LongRun {
+ public:
+  explicit LongRun(const Console& console) : line_(console) {}
+
+  // For RunOptions::goes_on. Returns false after Ctrl-C.
+  bool goes_on(const scenarios::RunProgress& progress);
+
+ private:
+  const InterruptGuard guard_;
+  WaitingLine line_;
+  // Simulated and real milliseconds when the line first showed the workload.
+  std::optional<std::pair<int64_t, int64_t>> first_;
+};
+
+}  // namespace faultline::cli

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "analysis/explain/report/summary_page.h"
+
+#include <ranges>
+
+#include <fmt/format.h>
+
+#include "analysis/explain/report/account_text.h"
+#include "analysis/explain/report/charts.h"
+#include "analysis/support/output/outcome_text.h"
+
+namespace faultline::report {
+
+namespace {
+
+using PageRows = std::vector<std::pair<std::string, std::string>>;
+
+std::string section_html(std::string_view title, const PageRows& rows) {
+  constexpr size_t kRowsMax = 24;
+  if (rows.empty()) return {};
+  std::string html = fmt::format("<h2>{}</h2><table>", title);
+  for (const auto& [head, text] : rows | std::views::take(kRowsMax))
+    html += fmt::format("<tr><th>{}<td>{}", html_text(head), html_text(text));
+  if (rows.size() > kRowsMax)
+    html += fmt::format("<tr><th><td>and {} more", rows.size() - kRowsMax);
+  return html + "</table>";
+}
+
+PageRows fault_rows(const check::CheckReport& report) {
+  std::map<std::tuple<int64_t, bool, std::string>, std::vector<std::string>> nodes;
+  for (const auto& [time_ns, event, node, what, is_end] : report.timeline.marks)
+    nodes[{time_ns, is_end, what}].push_back(node);
+  PageRows rows;
+  for (const auto& [key, names] : nodes) {
+    const auto& [time_ns, is_end, what] = key;
+    rows.emplace_back(seconds_text(time_ns), fmt::format("{}{} on {}", is_end ? "end of " : "",
+                                                         what, check::list_text(names)));
+  }
+  return rows;
+}
+
+}  // namespace
+
+std::string summary_page(const std::string& name, const check::CheckReport& report,
+                         const std::string& replay) {
+  PageRows broken;
+  for (const check::PropertyResult& property : report.properties)
+    if (const check::Finding* first = first_violation(property))
+      broken.emplace_back(seconds_text(first->detected_ns),
+                          fmt::format("{} ({}), {} times; first {}: {}", property.property.name,
+                                      property.property.id, property.violations,
+                                      first->subject.to_string(), first->observed));
+  PageRows stalls;
+  for (const check::Stall& stall : report.stalls | std::views::take(8))
+    stalls.emplace_back(seconds_text(stall.from_ns), stall_text(stall) + ": " + cause_text(stall));
+  PageRows clients;
+  for (const check::ClientAccount& client : summed(report.account))
+    clients.emplace_back(client.name, account_line(client));
+  return charts_page(
+      name, {{"", &report}},
+      section_html("Broken promises", broken) + section_html("Faults", fault_rows(report)) +
+          section_html("Clients", clients) + section_html("The longest stalls", stalls) +
+          "<p>This run is too large to show its events. For every client and stall: <code>" +
+          html_text(replay) + " --json</code>");
+}
+
+}  // namespace faultline::report

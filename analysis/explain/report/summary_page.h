@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page of a run that is too large to keep its events: verdict, charts, stalls, faults and
+// clients.
+#pragma once
+
+#include <string>
+
+#include "model/check/suite.h"
+
+namespace faultline::report {
+
+// `replay` is the command that repeats the run.
+std::string summary_page(const std::string& name, const check::CheckReport& report,
+                         const std::string& replay);
+
+}  // namespace faultline::report
