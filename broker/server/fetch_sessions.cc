@@ -136,6 +136,25 @@ FetchPlan FetchSessionCache::begin(const FetchRequest& request, bool has_ids, In
   return plan;
 }
 
+std::vector<FetchTarget> FetchSessionCache::read_by(const FetchRequest& request,
+                                                    bool has_ids) const {
+  std::vector<FetchTarget> targets = targets_of(request);
+  if (request.session_epoch == kInitialEpoch || request.session_epoch == kFinalEpoch)
+    return targets;
+  const auto found = sessions_.find(request.session_id);
+  if (found == sessions_.end()) return {};
+  const Session& session = found->second;
+  if (session.epoch != request.session_epoch || session.has_ids != has_ids) return {};
+  std::set<Key> named;
+  for (const FetchTarget& target : targets) named.insert(key_of(target));
+  for (const FetchRequest::ForgottenTopic& topic : request.forgotten_topics_data)
+    for (const int32_t partition : topic.partitions)
+      named.emplace(topic.topic_id, topic.topic, partition);
+  for (const auto& [key, cached] : session.index)
+    if (!named.contains(key)) targets.push_back(cached->target);
+  return targets;
+}
+
 void FetchSessionCache::update(Session& session, const FetchRequest& request,
                                const std::vector<FetchTarget>& targets) {
   for (const FetchTarget& target : targets) put(session, target);

@@ -57,6 +57,10 @@ class FetchSessionCache final : public replication::PartitionListener {
   // `has_ids`: whether the version of the request names topics by id.
   FetchPlan begin(const wire::FetchRequest& request, bool has_ids, Instant now);
 
+  // Returns all partitions that the request reads: those that it names, and those that its session
+  // remembers. Returns none if begin() would refuse it.
+  std::vector<FetchTarget> read_by(const wire::FetchRequest& request, bool has_ids) const;
+
   using Answer = wire::FetchResponse::Topic::Partition;
   struct Outcome {
     wire::KafkaError error = wire::KafkaError::kNone;

@@ -30,24 +30,19 @@ bool is_same_client(const std::string& wanted, std::string_view client) {
   return wanted == client;
 }
 
-bool has(const std::vector<std::string>& names, const std::string& wanted) {
-  return wanted.empty() || std::ranges::find(names, wanted) != names.end();
+RequestPart filter_of(const ScriptedError& error) {
+  return {error.topic, error.partition, error.group, error.transactional_id};
 }
 
-bool concerns(const ScriptedError& error, const RequestFacts& facts) {
-  const bool has_partition =
-      error.partition < 0 ||
-      std::ranges::find(facts.partitions, error.partition) != facts.partitions.end();
-  return has_partition && has(facts.topics, error.topic) && has(facts.groups, error.group) &&
-         has(facts.transactional_ids, error.transactional_id);
-}
-
-// Returns whether only a full fetch can show that the error concerns it. An incremental one names
-// only partitions that have changed, and can fail only as a whole.
-bool needs_full_fetch(const ScriptedError& error, const RequestFacts& facts) {
-  const bool may_be_fetch = error.group.empty() && error.transactional_id.empty();
-  const bool has_filter = !error.topic.empty() || error.partition >= 0;
-  return facts.is_incremental && may_be_fetch && (has_filter || error.kind == Kind::kError);
+// Returns whether the error names a part of the request, and the response can show it.
+bool concerns(const ScriptedError& error, wire::ApiKey api, int version,
+              const std::vector<RequestPart>& parts) {
+  if (error.kind == Kind::kThrottle && !has_throttle_time(api, version)) return false;
+  const ErrorPlace place = error.kind == Kind::kError ? place_of_error(api, version, error.error)
+                                                      : ErrorPlace::kResponse;
+  const RequestPart filter = filter_of(error);
+  return std::ranges::any_of(
+      parts, [&](const RequestPart& part) { return hits_part(filter, place, part); });
 }
 
 }  // namespace
@@ -81,10 +76,20 @@ Result<size_t> ScriptedErrors::add(ScriptedError error) {
   const auto served = std::ranges::find_if(served_apis(), is_it);
   if (!error.api.empty() && served == served_apis().end())
     return fail(ErrorCode::kInvalidArgument, "no API is called '" + error.api + "'");
-  const bool needs_reply = error.kind == Kind::kError;
-  if (!error.api.empty() && needs_reply && !can_refuse(served->api->key))
-    return fail(ErrorCode::kInvalidArgument,
-                error.api + " can be disconnected or delayed, but not refused with an error");
+  if (!error.api.empty()) {
+    const wire::ApiKey api = served->api->key;
+    if (error.kind == Kind::kError && !can_refuse(api))
+      return fail(ErrorCode::kInvalidArgument,
+                  error.api + " can be disconnected or delayed, but not refused with an error");
+    if (error.kind == Kind::kThrottle && !has_throttle_time(api, served->version_max()))
+      return fail(ErrorCode::kInvalidArgument, error.api + " has no throttle time; use delay");
+    const std::string filter(unusable_filter(api, filter_of(error)));
+    if (!filter.empty())
+      return fail(ErrorCode::kInvalidArgument,
+                  error.api + " requests cannot be chosen by " + filter + "; use client");
+  }
+  if (error.kind == Kind::kDelay && error.delay <= Duration{})
+    return fail(ErrorCode::kInvalidArgument, "delay needs a time: how long the request waits");
   if (error.kind == Kind::kThrottle && error.delay <= Duration{})
     return fail(ErrorCode::kInvalidArgument, "throttle needs a delay: the time for the client");
   if (error.kind == Kind::kCrash && !host_.crash)
@@ -103,22 +108,18 @@ void ScriptedErrors::clear() {
 
 std::optional<ScriptedError> ScriptedErrors::take(BrokerContext& broker, const ServedApi& served,
                                                   const RequestInfo& info, const Slice& body) {
-  std::optional<RequestFacts> facts;  // not needed in most cases
+  std::optional<std::vector<RequestPart>> parts;  // not needed in most cases
   for (size_t i = 0; i < errors_.size(); ++i) {
     ScriptedError& error = errors_[i];
     const bool is_spent = error.times > 0 && error.triggered >= error.times;
     const bool is_client = error.client.empty() ? !is_from_node(info.client_id)
                                                 : is_same_client(error.client, info.client_id);
-    const bool is_api = error.api.empty()
-                            ? error.kind != Kind::kError || can_refuse(served.api->key)
-                            : error.api == served.api->name;
+    const bool is_api = error.api.empty() || error.api == served.api->name;
     const bool is_early = host_.now && host_.now() < error.from;
     if (is_spent || !is_client || !is_api || is_early) continue;
-    if (!facts) facts = facts_of(broker, served.api->key, info.version, body);
-    // The client then sends the next fetch in full.
-    if (needs_full_fetch(error, *facts))
-      return ScriptedError{.error = wire::KafkaError::kFetchSessionIdNotFound};
-    if (!concerns(error, *facts) || count_concerned(i) < error.skip) continue;
+    if (!parts) parts = parts_of_request(broker, served.api->key, info, body);
+    if (!concerns(error, served.api->key, info.version, *parts)) continue;
+    if (count_concerned(i) < error.skip) continue;
     constexpr uint64_t kScale = 1'000'000;
     const uint64_t draw = broker.env.random.next(stream_id("scripted errors")) % kScale;
     if (static_cast<double>(draw) >= error.probability * static_cast<double>(kScale)) continue;
@@ -162,20 +163,15 @@ Task<Reply> serve_scripted(const ServedApi* served, BrokerContext& broker, Reque
     }
   }
   if (error && error->kind == Kind::kError) {
-    if (error->takes_effect) {
-      Task<Reply> handling = served->serve(broker, info, body);
-      const Reply unseen = co_await std::move(handling);
-      if (unseen.kind == Reply::Kind::kClose) co_return Reply::close(unseen.reason);
+    const WantedRefusal wanted{filter_of(*error), error->error, error->takes_effect};
+    const RefusalPlan plan = plan_refusal(broker, served->api->key, info, body, wanted);
+    Reply refused;
+    if (plan.to_serve) {
+      Task<Reply> handling = served->serve(broker, info, *plan.to_serve);
+      refused = co_await std::move(handling);
     }
-    const bool is_for_part = !error->topic.empty() || error->partition >= 0;
-    if (is_for_part && !error->takes_effect && can_refuse_part(served->api->key)) {
-      FailedPart part{error->topic, error->partition};
-      Task<Reply> answer =
-          refuse_part(served, broker, info, std::move(body), std::move(part), error->error);
-      co_return co_await std::move(answer);
-    }
-    Task<Reply> refusal = refuse(broker, served->api->key, info, std::move(body), error->error);
-    co_return co_await std::move(refusal);
+    plan.finish(refused);
+    co_return refused;
   }
   if (error && error->kind == Kind::kCrash) {
     broker.config.scripted_errors->crash();
@@ -190,8 +186,9 @@ Task<Reply> serve_scripted(const ServedApi* served, BrokerContext& broker, Reque
   Task<Reply> answer = served->serve(broker, info, std::move(body));
   Reply reply = co_await std::move(answer);
   if (error && error->kind == Kind::kLoseResponse) co_return Reply::close("a scripted loss");
-  if (is_throttle && reply.kind == Reply::Kind::kSend) {
-    set_throttle_time(served->api->key, info, error->delay, reply);
+  if (is_throttle) {
+    if (reply.kind == Reply::Kind::kSend)
+      set_throttle_time(served->api->key, info, error->delay, reply);
     reply.throttle = std::max(reply.throttle, error->delay);
   }
   co_return reply;

@@ -2,142 +2,119 @@
 #include "broker/server/scripted_parts.h"
 
 #include <algorithm>
-#include <iterator>
-
-#include "broker/server/decode_reply.h"
-#include "broker/server/decode_request.h"
-#include "broker/server/handlers/handlers.h"
-#include "broker/server/scripted_replies.h"
+#include <initializer_list>
 
 namespace faultline::server {
 namespace {
 
-// Where a request lists topics and partitions, and its response the results.
-template <class Request>
-struct Lists {
-  static constexpr auto kTopics = &Request::topics;
-  static constexpr auto kPartitions = &Request::Topic::partitions;
-  static constexpr auto kNumber = &Request::Topic::Partition::partition_index;
-  static constexpr auto kResults = &Request::Response::topics;
+using wire::ApiKey;
+using wire::KafkaError;
+using enum ErrorPlace;
+
+// What requests can name.
+constexpr int kTopics = 1;
+constexpr int kNumbers = 2;
+constexpr int kPartitions = kTopics | kNumbers;
+constexpr int kGroups = 4;
+constexpr int kTransactions = 8;
+
+struct Shape {
+  ApiKey api;
+  ErrorPlace place = kNowhere;  // of most errors, in the latest version
+  int names = 0;
+  int first_throttled = 0;  // the first version with throttle_time_ms
 };
-template <>
-struct Lists<wire::ProduceRequest> {
-  static constexpr auto kTopics = &wire::ProduceRequest::topic_data;
-  static constexpr auto kPartitions = &wire::ProduceRequest::Topic::partition_data;
-  static constexpr auto kNumber = &wire::ProduceRequest::Topic::Partition::index;
-  static constexpr auto kResults = &wire::ProduceResponse::responses;
+
+constexpr Shape kShapes[] = {
+    {ApiKey::kProduce, kPartition, kPartitions | kTransactions},
+    {ApiKey::kFetch, kPartition, kPartitions},
+    {ApiKey::kListOffsets, kPartition, kPartitions, 2},
+    {ApiKey::kMetadata, kTopic, kTopics, 3},
+    {ApiKey::kOffsetCommit, kPartition, kPartitions | kGroups, 3},
+    {ApiKey::kOffsetFetch, kEntry, kPartitions | kGroups, 3},
+    {ApiKey::kFindCoordinator, kEntry, kGroups | kTransactions, 1},
+    {ApiKey::kJoinGroup, kResponse, kGroups, 2},
+    {ApiKey::kHeartbeat, kResponse, kGroups, 1},
+    {ApiKey::kLeaveGroup, kResponse, kGroups, 1},
+    {ApiKey::kSyncGroup, kResponse, kGroups, 1},
+    {ApiKey::kConsumerGroupHeartbeat, kResponse, kPartitions | kGroups},
+    {ApiKey::kDescribeGroups, kEntry, kGroups, 1},
+    {ApiKey::kDeleteGroups, kEntry, kGroups},
+    {ApiKey::kCreateTopics, kTopic, kTopics},
+    {ApiKey::kDeleteTopics, kTopic, kTopics},
+    {ApiKey::kCreatePartitions, kTopic, kTopics},
+    {ApiKey::kDeleteRecords, kPartition, kPartitions},
+    {ApiKey::kInitProducerId, kResponse, kTransactions},
+    {ApiKey::kAddPartitionsToTxn, kPartition, kPartitions | kTransactions},
+    {ApiKey::kAddOffsetsToTxn, kResponse, kGroups | kTransactions},
+    {ApiKey::kEndTxn, kResponse, kTransactions},
+    {ApiKey::kTxnOffsetCommit, kPartition, kPartitions | kGroups | kTransactions},
+    {ApiKey::kOffsetForLeaderEpoch, kPartition, kPartitions},
+    {ApiKey::kDescribeConfigs, kEntry, kTopics | kGroups},
+    {ApiKey::kIncrementalAlterConfigs, kEntry, kTopics | kGroups},
+    {.api = ApiKey::kListGroups, .first_throttled = 1},
+    {.api = ApiKey::kApiVersions, .first_throttled = 1},
 };
 
-template <class Topic>
-bool is_topic(BrokerContext& broker, const Topic& topic, const std::string& name) {
-  if (name.empty()) return true;
-  if constexpr (requires { topic.name; })
-    if (topic.name == name) return true;
-  if constexpr (requires { topic.topic; })
-    if (topic.topic == name) return true;
-  if constexpr (requires { topic.topic_id; }) {
-    const metadata::TopicImage* known = broker.metadata.image().find_topic(topic.topic_id);
-    return known != nullptr && known->name == name;
-  }
-  return false;
+Shape shape_of(ApiKey api) {
+  const auto* shape = std::ranges::find(kShapes, api, &Shape::api);
+  return shape == std::end(kShapes) ? Shape{api} : *shape;
 }
 
-// Removes the part from the request, and returns a request with nothing else.
-template <class Request>
-Request take_part(BrokerContext& broker, const FailedPart& part, Request& request) {
-  using Of = Lists<Request>;
-  Request taken = request;
-  (taken.*Of::kTopics).clear();
-  for (auto& topic : request.*Of::kTopics) {
-    if (!is_topic(broker, topic, part.topic)) continue;
-    const auto is_in_part = [&](const auto& partition) {
-      return part.partition < 0 || partition.*Of::kNumber == part.partition;
-    };
-    auto failed = topic;
-    std::erase_if(failed.*Of::kPartitions, [&](const auto& each) { return !is_in_part(each); });
-    std::erase_if(topic.*Of::kPartitions, is_in_part);
-    if (!(failed.*Of::kPartitions).empty()) (taken.*Of::kTopics).push_back(std::move(failed));
-  }
-  std::erase_if(request.*Of::kTopics,
-                [](const auto& topic) { return (topic.*Of::kPartitions).empty(); });
-  return taken;
+template <class T>
+bool is_one_of(T value, std::initializer_list<T> values) {
+  return std::ranges::find(values, value) != values.end();
 }
-
-template <class Request>
-Task<Reply> split(const ServedApi* served, BrokerContext& broker, RequestInfo info, Slice body,
-                  FailedPart part, wire::KafkaError error) {
-  using Of = Lists<Request>;
-  Result<Request> rest = decode_request<Request>(body, info.version);
-  if (!rest) co_return Reply::close("malformed request: " + rest.error().to_string());
-  const Request failed = take_part(broker, part, *rest);
-  Slice failed_body = Codec<Request>::encode(failed, info.version);
-  Task<Reply> refusing = refuse(broker, Request::kKey, info, std::move(failed_body), error);
-  Reply refused = co_await std::move(refusing);
-  const bool is_all = ((*rest).*Of::kTopics).empty();
-  if (is_all || refused.kind != Reply::Kind::kSend) co_return refused;
-  Slice rest_body = Codec<Request>::encode(*rest, info.version);
-  Task<Reply> serving = served->serve(broker, info, std::move(rest_body));
-  Reply reply = co_await std::move(serving);
-  if (reply.kind != Reply::Kind::kSend) co_return reply;
-  Result<typename Request::Response> response = decode_reply<Request>(reply, info.version);
-  Result<typename Request::Response> errors = decode_reply<Request>(refused, info.version);
-  if (!response || !errors) co_return Reply::close("a response that cannot be read");
-  std::ranges::move((*errors).*Of::kResults, std::back_inserter((*response).*Of::kResults));
-  reply.frame = wire::encode_response<Request>(info.version, info.correlation_id, *response);
-  co_return reply;
-}
-
-// Reads all partitions, and replaces this part of the response: the client's fetch session must
-// contain the part, too.
-Task<Reply> spoil_fetch(const ServedApi* served, BrokerContext& broker, RequestInfo info,
-                        Slice body, FailedPart part, wire::KafkaError error) {
-  using Partition = wire::FetchResponse::Topic::Partition;
-  Result<wire::FetchRequest> request = decode_request<wire::FetchRequest>(body, info.version);
-  if (!request) co_return Reply::close("malformed request: " + request.error().to_string());
-  request->max_wait_ms = 0;  // the error comes at once
-  Slice hasty_body = Codec<wire::FetchRequest>::encode(*request, info.version);
-  Task<Reply> serving = served->serve(broker, info, std::move(hasty_body));
-  Reply reply = co_await std::move(serving);
-  if (reply.kind != Reply::Kind::kSend) co_return reply;
-  Result<wire::FetchResponse> response = decode_reply<wire::FetchRequest>(reply, info.version);
-  if (!response) co_return Reply::close("a response that cannot be read");
-  for (auto& topic : response->responses) {
-    if (!is_topic(broker, topic, part.topic)) continue;
-    for (Partition& partition : topic.partitions) {
-      if (part.partition >= 0 && partition.partition_index != part.partition) continue;
-      partition = Partition{
-          .partition_index = partition.partition_index, .error_code = error, .high_watermark = -1};
-      partition.records.emplace();  // none, but not null: librdkafka needs them
-    }
-  }
-  reply.frame =
-      wire::encode_response<wire::FetchRequest>(info.version, info.correlation_id, *response);
-  co_return reply;
-}
-
-using RefusePart = Task<Reply> (*)(const ServedApi* served, BrokerContext& broker, RequestInfo info,
-                                   Slice body, FailedPart part, wire::KafkaError error);
-constexpr std::pair<wire::ApiKey, RefusePart> kRows[] = {
-    {wire::ApiKey::kProduce, &split<wire::ProduceRequest>},
-    {wire::ApiKey::kFetch, &spoil_fetch},
-    {wire::ApiKey::kListOffsets, &split<wire::ListOffsetsRequest>},
-    {wire::ApiKey::kOffsetCommit, &split<wire::OffsetCommitRequest>},
-    {wire::ApiKey::kDeleteRecords, &split<wire::DeleteRecordsRequest>},
-    {wire::ApiKey::kTxnOffsetCommit, &split<wire::TxnOffsetCommitRequest>},
-};
 
 }  // namespace
 
-bool can_refuse_part(wire::ApiKey api) {
-  return std::ranges::find(kRows, api, &std::pair<wire::ApiKey, RefusePart>::first) !=
-         std::end(kRows);
+ErrorPlace place_of_error(ApiKey api, int version, KafkaError error) {
+  using enum KafkaError;
+  const bool is_of_session = is_one_of(
+      error, {kFetchSessionIdNotFound, kInvalidFetchSessionEpoch, kFetchSessionTopicIdError});
+  const bool is_of_offset = is_one_of(error, {kUnstableOffsetCommit, kUnknownTopicOrPartition,
+                                              kUnknownTopicId, kTopicAuthorizationFailed});
+  const bool is_of_member = is_one_of(error, {kUnknownMemberId, kFencedInstanceId});
+  if (api == ApiKey::kFetch && is_of_session) return version >= 7 ? kResponse : kNowhere;
+  if (api == ApiKey::kMetadata && error == kRebootstrapRequired)
+    return version >= 13 ? kResponse : kNowhere;
+  if (api == ApiKey::kOffsetFetch && (is_of_offset || version < 2)) return kPartition;
+  if (api == ApiKey::kOffsetFetch && version < 8) return kResponse;
+  if (api == ApiKey::kFindCoordinator && version < 4) return kResponse;
+  if (api == ApiKey::kLeaveGroup && is_of_member && version >= 3) return kEntry;
+  if (api == ApiKey::kAddPartitionsToTxn && error == kClusterAuthorizationFailed && version >= 4)
+    return kResponse;
+  return shape_of(api).place;
 }
 
-Task<Reply> refuse_part(const ServedApi* served, BrokerContext& broker, RequestInfo info,
-                        Slice body, FailedPart part, wire::KafkaError error) {
-  const wire::ApiKey api = served->api->key;
-  const auto* row = std::ranges::find(kRows, api, &std::pair<wire::ApiKey, RefusePart>::first);
-  return row->second(served, broker, info, std::move(body), std::move(part), error);
+bool hits_part(const RequestPart& filter, ErrorPlace place, const RequestPart& part) {
+  const auto fits = [&](std::string RequestPart::* name) {
+    return (filter.*name).empty() || filter.*name == part.*name;
+  };
+  const bool has_place = place == kResponse || (place == kEntry && part.is_entry) ||
+                         (place == kTopic && !part.topic.empty()) ||
+                         (place == kPartition && !part.topic.empty() && part.partition >= 0);
+  return has_place && fits(&RequestPart::topic) && fits(&RequestPart::group) &&
+         fits(&RequestPart::transactional_id) &&
+         (filter.partition < 0 || filter.partition == part.partition);
+}
+
+std::string_view unusable_filter(ApiKey api, const RequestPart& filter) {
+  const int names = shape_of(api).names;
+  if (!filter.topic.empty() && (names & kTopics) == 0) return "topic";
+  if (filter.partition >= 0 && (names & kNumbers) == 0) return "partition";
+  if (!filter.group.empty() && (names & kGroups) == 0) return "group";
+  if (!filter.transactional_id.empty() && (names & kTransactions) == 0) return "transactional_id";
+  return "";
+}
+
+bool has_throttle_time(ApiKey api, int version) {
+  using enum ApiKey;
+  const bool has_none =
+      wire::api_info(api).name.contains("ShareGroupState") ||
+      is_one_of(api, {kSaslHandshake, kSaslAuthenticate, kWriteTxnMarkers, kDescribeQuorum, kVote,
+                      kBeginQuorumEpoch, kEndQuorumEpoch});
+  return !has_none && version >= shape_of(api).first_throttled;
 }
 
 }  // namespace faultline::server

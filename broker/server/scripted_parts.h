@@ -1,25 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
-// Errors on demand for a part of a request: the other partitions are served.
+// The parts of a request, and which of them a scripted error hits. Pure.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
-#include "broker/server/api_registry.h"
+#include "broker/wire/api.h"
 #include "broker/wire/error_codes.h"
 
 namespace faultline::server {
 
-struct FailedPart {
-  std::string topic;       // empty: all
-  int32_t partition = -1;  // -1: all
+// An entry of the innermost list of a message, with the names of the entries around it. A message
+// without entries is one part. As a filter, empty strings and -1 stand for all.
+struct RequestPart {
+  std::string topic;
+  int32_t partition = -1;
+  std::string group;
+  std::string transactional_id;
+  bool is_entry = false;
+
+  bool operator==(const RequestPart&) const = default;
 };
 
-// Returns whether refuse_part() knows this API. With the others, the whole request fails.
-bool can_refuse_part(wire::ApiKey api);
+// Where Kafka puts an error in a response.
+enum class ErrorPlace : uint8_t {
+  kNowhere,   // this version has no field for it
+  kResponse,  // the request fails as a whole
+  kEntry,     // each group, member, key or resource
+  kTopic,
+  kPartition,
+};
 
-// Serves the request without this part, and adds the error for it to the response.
-Task<Reply> refuse_part(const ServedApi* served, BrokerContext& broker, RequestInfo info,
-                        Slice body, FailedPart part, wire::KafkaError error);
+ErrorPlace place_of_error(wire::ApiKey api, int version, wire::KafkaError error);
+
+// Returns whether the filter names the part, and the part can get an error in this place.
+bool hits_part(const RequestPart& filter, ErrorPlace place, const RequestPart& part);
+
+// Returns the name of a field of the filter that no request of the API can match, or "".
+std::string_view unusable_filter(wire::ApiKey api, const RequestPart& filter);
+
+// Returns whether the response has throttle_time_ms.
+bool has_throttle_time(wire::ApiKey api, int version);
 
 }  // namespace faultline::server

@@ -27,6 +27,7 @@ faultline_test(
 faultline_test(
   scripted_errors_test
   SRCS scripted_errors_test.cc server_fixture.cc ../../support/memory_network.cc
+  APART scripted_pairs_test.cc
   DEPS faultline_server faultline_memory_disk message_samples
   LABELS unit)
 faultline_test(

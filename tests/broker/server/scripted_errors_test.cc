@@ -7,6 +7,10 @@
 #include <map>
 
 #include "broker/server/api_limits.h"
+#include "broker/wire/messages/list_groups.h"
+#include "broker/wire/messages/offset_commit.h"
+#include "broker/wire/messages/offset_delete.h"
+#include "broker/wire/messages/offset_fetch.h"
 #include "tests/broker/server/requests.h"
 
 namespace faultline::server {
@@ -25,20 +29,100 @@ class ScriptedErrorsTest : public BrokerTest {
   ScriptedErrors errors_;
 };
 
-TEST_F(ScriptedErrorsTest, an_incremental_fetch_fails_with_the_next_full_one) {
+TEST_F(ScriptedErrorsTest, a_fetch_session_gets_only_the_errors_of_its_partitions_and_goes_on) {
   wire::FetchRequest full = fetch_request("t", 0);
   full.session_epoch = 0;
-  const int32_t session = client_->call(12, full).session_id;
-  ASSERT_NE(session, 0);
-  fail({.error = KafkaError::kNotLeaderOrFollower, .api = "Fetch", .topic = "t"});
   wire::FetchRequest incremental;
-  incremental.session_id = session;
-  incremental.session_epoch = 1;
-  EXPECT_EQ(client_->call(12, incremental).error_code, KafkaError::kFetchSessionIdNotFound);
+  incremental.session_id = client_->call(12, full).session_id;
+  incremental.session_epoch = 0;
+  const auto next = [&] {
+    ++incremental.session_epoch;
+    const auto response = client_->call(12, incremental);
+    EXPECT_EQ(response.error_code, KafkaError::kNone);
+    return response;
+  };
+  fail({.api = "Fetch", .topic = "other"});
+  EXPECT_TRUE(next().responses.empty());
+  fail({.error = KafkaError::kNotLeaderOrFollower, .api = "Fetch", .topic = "t", .times = 2});
+  EXPECT_EQ(only(next()).error_code, KafkaError::kNotLeaderOrFollower);
+  put("t", make_batch({"a"}));
+  EXPECT_EQ(only(next()).error_code, KafkaError::kNotLeaderOrFollower);
+  EXPECT_EQ(values_in(only(next()).records.value_or(Slice())).size(), 1u);
+  fail({.api = "Fetch", .topic = "t"});
+  incremental.forgotten_topics_data.push_back({"t", Uuid(), {0}});
+  EXPECT_TRUE(next().responses.empty());
+  EXPECT_EQ(errors_.triggered().size(), 2u);
+}
+
+TEST_F(ScriptedErrorsTest, the_other_partitions_of_a_produce_are_written) {
+  make_topic("two", {}, 2);
+  wire::ProduceRequest request = produce_request("t", make_batch({"a"}));
+  request.topic_data.push_back({"two", Uuid(), {{1, make_batch({"a"})}}});
+  const auto ends = [&] {
+    wire::ListOffsetsRequest second = list_request("two", -1);
+    second.topics[0].partitions[0].partition_index = 1;
+    return std::vector{list("two", -1).offset,
+                       client_->call(9, second).topics.at(0).partitions.at(0).offset};
+  };
+  fail({.api = "Produce", .topic = "two", .partition = 0});
+  client_->call(12, request);
+  EXPECT_EQ(triggered(), 0) << "it has the topic and the number, but not together";
+  request.topic_data[1].partition_data.push_back({0, make_batch({"a"})});
+  EXPECT_EQ(client_->call(12, request).responses.size(), 2u) << "each topic once";
+  EXPECT_EQ(ends(), (std::vector<int64_t>{0, 2}));
+  fail({.takes_effect = true, .api = "Produce", .topic = "two", .partition = 0});
+  client_->call(12, request);
+  EXPECT_EQ(ends(), (std::vector<int64_t>{1, 3}));
+  fail({.api = "Produce", .topic = "two", .partition = 0});
+  request.acks = 0;
+  TestClient hasty(machine_);
+  hasty.post(12, request);
+  EXPECT_TRUE(hasty.is_closed());
+  EXPECT_EQ(ends(), (std::vector<int64_t>{1, 4}));
+}
+
+TEST_F(ScriptedErrorsTest, an_error_of_a_topic_waits_for_a_request_with_a_topic) {
+  fail({.api = "Metadata"});
+  wire::MetadataRequest brokers;
+  brokers.topics.emplace();
+  client_->call(12, brokers);
   EXPECT_EQ(triggered(), 0);
-  EXPECT_EQ(only(client_->call(12, full)).error_code, KafkaError::kNotLeaderOrFollower);
+  client_->call(12, metadata_request("t"));
   EXPECT_EQ(triggered(), 1);
-  EXPECT_EQ(only(client_->call(12, full)).error_code, KafkaError::kNone);
+}
+
+TEST_F(ScriptedErrorsTest, a_request_for_all_offsets_gets_the_error_for_those_committed) {
+  find_coordinator(*client_, "g");
+  fail({.error = KafkaError::kUnstableOffsetCommit, .api = "OffsetFetch"});
+  wire::OffsetFetchRequest all;
+  all.group_id = "g";
+  client_->call(7, all);
+  EXPECT_EQ(triggered(), 0);
+  wire::OffsetCommitRequest commit;
+  commit.group_id = "g";
+  commit.topics.emplace_back().name = "t";
+  commit.topics[0].partitions.emplace_back();
+  client_->call(8, commit);
+  EXPECT_EQ(client_->call(7, all).topics.at(0).partitions.at(0).error_code,
+            KafkaError::kUnstableOffsetCommit);
+}
+
+TEST_F(ScriptedErrorsTest, a_delay_or_throttle_has_an_effect_or_is_refused) {
+  using enum ScriptedError::Kind;
+  EXPECT_FALSE(errors_.add({.kind = kDelay}));
+  EXPECT_FALSE(errors_.add({.kind = kThrottle, .delay = seconds(1), .api = "SaslHandshake"}));
+  fail({.kind = kThrottle, .delay = milliseconds(300), .times = 0});
+  client_->call(0, wire::ListGroupsRequest{});
+  EXPECT_EQ(triggered(), 0) << "this version has no throttle time";
+  const auto time_of = [&](int version, const auto& request) {
+    machine_.advance(seconds(1));
+    return client_->call(version, request).throttle_time_ms;
+  };
+  EXPECT_EQ(time_of(2, wire::ListGroupsRequest{}), 300);
+  EXPECT_EQ(time_of(5, wire::ListGroupsRequest{}), 300);
+  EXPECT_EQ(time_of(2, wire::ApiVersionsRequest{}), 300);
+  EXPECT_EQ(time_of(0, wire::OffsetDeleteRequest{}), 300);
+  EXPECT_EQ(time_of(12, produce_request("t", make_batch({"a"}))), 300);
 }
 
 TEST_F(ScriptedErrorsTest, a_request_for_all_topics_gets_the_error_for_each_and_the_brokers) {
