@@ -12,6 +12,8 @@ package faultline
 
 import (
 	"bytes"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -30,6 +32,11 @@ const program = "faultline-broker"
 // Cluster is one broker or several, which replicate to each other. If an action fails, so does the test.
 type Cluster struct {
 	Addresses []string // for clients, by node id from 1
+
+	TLS      *tls.Config // trusts the brokers' certificate; nil without TLS
+	CA       string      // the certificate to trust, in PEM
+	Username string      // for SASL/PLAIN; this user has all permissions
+	Password string
 
 	t       testing.TB
 	control string
@@ -54,7 +61,23 @@ type Triggered struct {
 // Start starts brokers with these Kafka configurations. They end with the test, or with its process.
 func Start(t testing.TB, brokers int, configs ...string) *Cluster {
 	t.Helper()
-	command := find(t, brokers)
+	return start(t, find(t, brokers), configs)
+}
+
+// StartSecure is like Start, with a protocol for clients: "SSL", "SASL_PLAINTEXT" or "SASL_SSL". The result has the certificate and
+// the login.
+func StartSecure(t testing.TB, brokers int, security string, configs ...string) *Cluster {
+	t.Helper()
+	c := start(t, append(find(t, brokers), "--security", security), configs)
+	c.ask("GET", "/security", nil, c)
+	if roots := x509.NewCertPool(); roots.AppendCertsFromPEM([]byte(c.CA)) {
+		c.TLS = &tls.Config{RootCAs: roots}
+	}
+	return c
+}
+
+func start(t testing.TB, command, configs []string) *Cluster {
+	t.Helper()
 	for _, config := range configs {
 		command = append(command, "--set", config)
 	}
@@ -73,7 +96,7 @@ func Start(t testing.TB, brokers int, configs ...string) *Cluster {
 	if _, err := fmt.Fscanf(output, "control on %s\nlistening on %s\n", &control, &addresses); err != nil {
 		t.Fatal("faultline: the brokers did not start; see the error output")
 	}
-	return &Cluster{strings.Split(addresses, ","), t, strings.Replace(control, "0.0.0.0", "127.0.0.1", 1)}
+	return &Cluster{Addresses: strings.Split(addresses, ","), t: t, control: strings.Replace(control, "0.0.0.0", "127.0.0.1", 1)}
 }
 
 // Broker returns the broker with this node id, from 1.
@@ -108,6 +131,19 @@ func (c *Cluster) Triggered() []Triggered {
 	return listed.Triggered
 }
 
+// WaitForRecords waits until a read_committed consumer can read at least count records of the topic. After the timeout, the test
+// fails and says what is missing.
+func (c *Cluster) WaitForRecords(topic string, count int, timeout time.Duration) {
+	c.t.Helper()
+	c.askSlowly(timeout, "POST", "/wait", Options{"topic": topic, "records": count, "timeout_ms": timeout.Milliseconds()}, nil)
+}
+
+// WaitForGroup waits until the consumer group has committed past all records of the topic. It fails like WaitForRecords.
+func (c *Cluster) WaitForGroup(group, topic string, timeout time.Duration) {
+	c.t.Helper()
+	c.askSlowly(timeout, "POST", "/wait", Options{"topic": topic, "group": group, "timeout_ms": timeout.Milliseconds()}, nil)
+}
+
 // Kill ends the process like kill -9. Stop shuts it down cleanly. Start starts it again, and waits until it serves clients.
 func (b Broker) Kill()    { b.cluster.t.Helper(); b.act("kill") }
 func (b Broker) Stop()    { b.cluster.t.Helper(); b.act("stop") }
@@ -134,11 +170,16 @@ func (b Broker) act(action string) {
 
 func (c *Cluster) ask(method, path string, body, answer any) {
 	c.t.Helper()
+	c.askSlowly(0, method, path, body, answer)
+}
+
+func (c *Cluster) askSlowly(extra time.Duration, method, path string, body, answer any) {
+	c.t.Helper()
 	content, err := json.Marshal(body)
 	check(c.t, err)
 	request, err := http.NewRequest(method, "http://"+c.control+path, bytes.NewReader(content))
 	check(c.t, err)
-	response, err := (&http.Client{Timeout: 2 * time.Minute}).Do(request)
+	response, err := (&http.Client{Timeout: 2*time.Minute + extra}).Do(request)
 	check(c.t, err)
 	defer response.Body.Close()
 	content, err = io.ReadAll(response.Body)

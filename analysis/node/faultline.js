@@ -7,23 +7,25 @@
 //   await cluster.close()
 //
 // It runs the program faultline-broker, which is beside $FAULTLINE or on the PATH. If there is none, it starts the container image
-// that $FAULTLINE_IMAGE names.
+// that $FAULTLINE_IMAGE names. faultline.d.ts describes each call.
 
-import { spawn } from 'node:child_process'
-import { accessSync, constants } from 'node:fs'
-import { createServer } from 'node:net'
-import { delimiter, dirname, join } from 'node:path'
-import { createInterface } from 'node:readline'
+'use strict' // CommonJS, because Jest loads no ES modules by default. `import` works, too.
+
+const { spawn } = require('node:child_process')
+const { accessSync, constants } = require('node:fs')
+const { request } = require('node:http')
+const { createServer } = require('node:net')
+const { delimiter, dirname, join } = require('node:path')
+const { createInterface } = require('node:readline')
+const { text } = require('node:stream/consumers')
 
 const PROGRAM = 'faultline-broker'
 
-/**
- * Starts brokers that replicate to each other, or a single one. They also end with this process.
- * @param {{ brokers?: number, config?: Record<string, string | number | boolean> }} [options]
- * @returns {Promise<Cluster>}
- */
-export async function start({ brokers = 1, config = {} } = {}) {
+async function start({ brokers = 1, config = {}, security = 'PLAINTEXT' } = {}) {
+  checkOptions(arguments[0], ['brokers', 'config', 'security'])
+  checkOptions(config)
   const [program, ...options] = await findProgram(brokers)
+  if (security !== 'PLAINTEXT') options.push('--security', security)
   for (const [name, value] of Object.entries(config)) options.push('--set', `${name}=${value}`)
   const child = spawn(program, options, { stdio: ['pipe', 'pipe', 'inherit'] })
   const found = {}
@@ -32,12 +34,19 @@ export async function start({ brokers = 1, config = {} } = {}) {
   for await (const line of createInterface({ input: child.stdout })) {
     const [, name, value] = line.match(/^(control|listening) on (.*)$/) ?? []
     found[name] = value
-    if (found.listening) return new Cluster(child, ended, found.control.replace('0.0.0.0', '127.0.0.1'), found.listening.split(','))
+    if (!found.listening) continue
+    const cluster = new Cluster(child, ended, found.control.replace('0.0.0.0', '127.0.0.1'), found.listening.split(','))
+    if (security !== 'PLAINTEXT') {
+      const { ca, username, password } = await cluster.ask('GET', '/security')
+      if (ca) cluster.ssl = { ca }
+      if (username) cluster.sasl = { mechanism: 'plain', username, password }
+    }
+    return cluster
   }
   throw new Error(`faultline: the brokers did not start; see the error output of ${program}`)
 }
 
-export class Cluster {
+class Cluster {
   #child
   #ended
   #control
@@ -46,80 +55,92 @@ export class Cluster {
     this.#child = child
     this.#ended = ended
     this.#control = control
-    /** The address of each broker for clients, by node id from 1. */
     this.addresses = addresses
+    this.ssl = undefined
+    this.sasl = undefined
   }
 
-  /** Returns the broker with this node id, from 1. */
   broker(id) {
     return new Broker(this, id)
   }
 
-  /** Returns the leader of a partition. After a failure, it waits for the new one. */
   async leader(topic, partition = 0) {
     return this.broker((await this.ask('GET', `/topics/${topic}/${partition}/leader`)).broker)
   }
 
-  /** Restores the network after cut(). */
   async heal() {
     await this.ask('POST', '/heal')
   }
 
-  /**
-   * Lets the next request of this API fail: fail('EndTxn', 'lose_response', { client: 'shop', times: 2 }). docs/errors.md lists the
-   * errors and the options.
-   */
   async fail(api, error, options = {}) {
+    checkOptions(options) // the brokers check the names
     await this.ask('POST', '/errors', { api, error, ...options })
   }
 
-  /** Returns the requests that failed on demand, in order, each with `api`, `client` and `broker`. */
   async triggered() {
     return (await this.ask('GET', '/errors')).triggered
   }
 
-  /** Stops all brokers and deletes their data. */
+  async waitForRecords(topic, count, options = {}) {
+    await this.#wait({ topic, records: count }, options)
+  }
+
+  async waitForGroup(group, topic, options = {}) {
+    await this.#wait({ topic, group }, options)
+  }
+
   async close() {
     this.#child.stdin.end()
     await this.#ended
   }
 
+  // Not with fetch(), which many tests replace with a mock.
   async ask(method, path, body) {
-    const response = await fetch(`http://${this.#control}${path}`, { method, body: body && JSON.stringify(body) })
-    const answer = await response.json()
-    if (!response.ok) throw new Error(`faultline: ${answer.message}`)
+    const content = body ? JSON.stringify(body) : ''
+    const options = { method, agent: false, headers: { 'Content-Length': Buffer.byteLength(content) } }
+    const response = await new Promise((resolve, reject) => {
+      request(`http://${this.#control}${path}`, options, resolve).on('error', reject).end(content)
+    })
+    const answer = JSON.parse(await text(response))
+    if (response.statusCode !== 200) throw new Error(`faultline: ${answer.message}`)
     return answer
+  }
+
+  async #wait(goal, options) {
+    checkOptions(options, ['timeout'])
+    await this.ask('POST', '/wait', { ...goal, timeout_ms: options?.timeout })
   }
 }
 
-/** One broker. It keeps its port and its records while it is down. */
-export class Broker {
+class Broker {
   constructor(cluster, id) {
     this.cluster = cluster
     this.id = id
   }
 
-  /** Ends the process like `kill -9`. */
   kill = () => this.#act('kill')
-  /** Shuts the broker down cleanly. */
   stop = () => this.#act('stop')
-  /** Starts it again, and waits until it serves clients. */
   start = () => this.#act('start')
   restart = () => this.#act('restart')
-  /** Suspends the process: connections stay open, but no request is answered until resume(). */
   pause = () => this.#act('pause')
   resume = () => this.#act('resume')
-  /** Cuts the network between this broker and the others, until heal(). Clients still reach all of them. */
   cut = () => this.#act('cut')
 
-  /** Like fail() of the cluster, for requests to this broker. */
-  fail(api, error, options = {}) {
-    return this.cluster.fail(api, error, { ...options, broker: this.id })
+  async fail(api, error, options = {}) {
+    checkOptions(options)
+    await this.cluster.fail(api, error, { ...options, broker: this.id })
   }
 
   async #act(action) {
     await this.cluster.ask('POST', `/brokers/${this.id}/${action}`)
   }
+}
+
+function checkOptions(options = {}, known = undefined) {
+  if (options !== null && Object.prototype.toString.call(options) !== '[object Object]')
+    throw new TypeError(`faultline: expected an object with options, not ${options}`)
+  const unknown = known && Object.keys(options ?? {}).find((name) => !known.includes(name))
+  if (unknown) throw new TypeError(`faultline: unknown option ${unknown}; use ${known.join(', ')}`)
 }
 
 async function findProgram(brokers) {
@@ -158,3 +179,5 @@ async function areFree(port, count) {
   if (isFree) await new Promise((resolve) => server.close(resolve))
   return result
 }
+
+module.exports = { start, Cluster, Broker }

@@ -40,7 +40,9 @@ faultline_library(
 faultline_library(
   faultline_test_cluster
   SRCS broker_view.cc relays.cc test_broker.cc test_cluster.cc test_cluster_options.cc test_cluster_process.cc test_control.cc
+       test_queries.cc test_security.cc test_wait.cc
   HDRS broker_view.h relays.h test_broker.h test_cluster.h test_cluster_options.h test_cluster_process.h test_control.h
+       test_queries.h test_security.h test_wait.h
   DEPS faultline_broker_process
   PRIVATE_LIBS nlohmann_json::nlohmann_json)
 

@@ -13,6 +13,7 @@
 #include "broker/runtime/small_file.h"
 #include "broker/runtime/stop_signals.h"
 #include "broker/runtime/test_cluster_process.h"
+#include "broker/runtime/test_queries.h"
 #include "broker/runtime/timer_queue.h"
 
 namespace faultline {
@@ -58,6 +59,15 @@ ExitCode run_for_test(std::span<const char* const> arguments) {
   return run_test_cluster(*options, log, STDOUT_FILENO);
 }
 
+ExitCode run_query(std::span<const char* const> arguments) {
+  const Result<std::string> answer = answer_test_query(arguments);
+  if (!answer)
+    return refuse(answer.error().detail,
+                  answer.error().code == ErrorCode::kTimedOut ? kExitTryLater : kExitUsage);
+  print(stdout, *answer);
+  return kExitOk;
+}
+
 ExitCode run(std::span<const char* const> arguments) {
   const std::string_view first = arguments.empty() ? "" : arguments.front();
   if (first == "--ping" && arguments.size() == 2) {
@@ -65,6 +75,7 @@ ExitCode run(std::span<const char* const> arguments) {
     return answered ? kExitOk : refuse(answered.error().detail, kExitTryLater);
   }
   if (first == "--test-cluster") return run_for_test(arguments.subspan(1));
+  if (first == "--test-query") return run_query(arguments.subspan(1));
   const bool is_temporary = first == "--temporary";
   if (is_temporary) arguments = arguments.subspan(1);
   const Result<CommandLine> line = parse_command_line(arguments);

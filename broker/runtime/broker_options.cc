@@ -25,7 +25,8 @@ constexpr std::string_view kUsage =
        faultline-broker --temporary --data DIR [OPTION]...   for tests: when standard input closes,
                                                   the broker stops and deletes its data in DIR
        faultline-broker --test-cluster N [OPTION]...   the same for 1 to 9 brokers that replicate to
-                                                  each other; --control can also kill and cut them
+                                                  each other; --control can also kill and cut them,
+                                                  and --security SASL_SSL adds TLS and a login
        faultline-broker --ping HOST:PORT          check whether a broker answers there
 
 A Kafka-compatible broker that keeps its log in one directory. It runs alone or as a node of a

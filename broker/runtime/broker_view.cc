@@ -9,12 +9,10 @@ namespace faultline {
 namespace {
 
 constexpr Duration kPatience = seconds(5);
-// Errors on demand leave requests of nodes alone, and so also those of this process.
-constexpr char kClientId[] = "broker-0";
 
 Task<Result<wire::MetadataResponse>> read_metadata(Env* env, Endpoint broker,
                                                    wire::MetadataRequest request) {
-  const rpc::ConnectionOptions options{.client_id = kClientId};
+  const rpc::ConnectionOptions options{.client_id = kTestClientId};
   rpc::Connection connection(*env, options, std::move(broker));
   CO_TRY(co_await connection.open());
   const int version = connection.version_of(wire::MetadataRequest::kKey);

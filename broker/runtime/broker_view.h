@@ -9,6 +9,9 @@
 
 namespace faultline {
 
+// Errors on demand leave requests of nodes alone, and so also those with this client id.
+inline constexpr char kTestClientId[] = "broker-0";
+
 // Returns how many brokers of its cluster this one knows. Fails with network errors.
 Task<Result<size_t>> count_brokers(Env* env, Endpoint broker);
 

@@ -56,6 +56,16 @@ Result<std::unique_ptr<SharedErrors>> SharedErrors::open(const std::string& path
   return std::unique_ptr<SharedErrors>(new SharedErrors(static_cast<Memory*>(memory), broker));
 }
 
+Result<std::vector<SharedErrors::Triggered>> SharedErrors::read_triggered(const std::string& path) {
+  const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file.is_open()) return fail_errno("open " + path);
+  if (::lseek(file.number(), 0, SEEK_END) != static_cast<off_t>(sizeof(Memory)))
+    return fail(ErrorCode::kCorrupt, path + " is not a file of errors on demand");
+  void* memory = ::mmap(nullptr, sizeof(Memory), PROT_READ, MAP_SHARED, file.number(), 0);
+  if (memory == MAP_FAILED) return fail_errno("map " + path);
+  return SharedErrors(static_cast<Memory*>(memory), 0).triggered();
+}
+
 SharedErrors::~SharedErrors() { ::munmap(memory_, sizeof(Memory)); }
 
 int64_t SharedErrors::count_concerned(int32_t shared) {

@@ -28,6 +28,8 @@ class SharedErrors final : public server::SharedErrorCounts {
   // Maps the file, and creates it if it does not exist. `broker` is the node id of this process.
   // Fails with errors of the operating system.
   static Result<std::unique_ptr<SharedErrors>> open(const std::string& path, int32_t broker);
+  // Returns triggered() of an existing file, without changing it.
+  static Result<std::vector<Triggered>> read_triggered(const std::string& path);
   SharedErrors(const SharedErrors&) = delete;
   SharedErrors& operator=(const SharedErrors&) = delete;
   ~SharedErrors();

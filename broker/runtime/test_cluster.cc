@@ -38,12 +38,14 @@ Result<void> TestCluster::choose_ports() {
     TRY_ASSIGN(places.clients, network.reserve(wanted));
     places.advertised = places.clients;
     if (!options_.advertised_host.empty()) places.advertised.host = options_.advertised_host;
-    if (ids_.size() > 1) {
+    if (options_.has_inner_listener()) {
       TRY_ASSIGN(const Endpoint brokers, network.reserve({"127.0.0.1", 0}));
-      TRY_ASSIGN(const Endpoint controllers, network.reserve({"127.0.0.1", 0}));
       places.brokers = brokers.port;
+    }
+    if (ids_.size() > 1) {
+      TRY_ASSIGN(const Endpoint controllers, network.reserve({"127.0.0.1", 0}));
       places.controllers = controllers.port;
-      TRY_ASSIGN(places.brokers_relay, relays_.lead_to(id, brokers.port));
+      TRY_ASSIGN(places.brokers_relay, relays_.lead_to(id, places.brokers));
       TRY_ASSIGN(places.controllers_relay, relays_.lead_to(id, controllers.port));
     }
     places_.push_back(std::move(places));
@@ -53,6 +55,9 @@ Result<void> TestCluster::choose_ports() {
 
 Task<Result<void>> TestCluster::open() {
   CO_TRY(choose_ports());
+  security_ = make_test_security(real_.env(), options_.security, places_.front().advertised.host,
+                                 options_.settings);
+  options_.settings = security_.settings;
   for (const int id : ids_) {
     const std::string folder = folder_ + "/" + std::to_string(id);
     std::error_code error;  // the broker then cannot write there, and reports it
@@ -91,7 +96,9 @@ Task<Result<void>> TestCluster::wait_until_all_are_known() {
 }
 
 Endpoint TestCluster::broker_place(int id) const {
-  Endpoint place = places_[static_cast<size_t>(id) - 1].clients;
+  const TestBrokerPlaces& places = places_[static_cast<size_t>(id) - 1];
+  if (options_.has_inner_listener()) return {"127.0.0.1", places.brokers};
+  Endpoint place = places.clients;
   if (place.host == "0.0.0.0") place.host = "127.0.0.1";
   return place;
 }
@@ -132,6 +139,16 @@ Task<Result<int>> TestCluster::leader(std::string topic, int32_t partition) {
   }
   if (!leader) co_return std::unexpected(leader.error());
   co_return fail(ErrorCode::kTimedOut, topic + "-" + std::to_string(partition) + " has no leader");
+}
+
+Task<Result<void>> TestCluster::wait_for(WaitGoal goal) {
+  std::vector<Endpoint> places;
+  for (const int id : ids_) places.push_back(broker_place(id));
+  return wait_for_goal(&real_.env(), std::move(places), {}, std::move(goal));
+}
+
+std::vector<std::string> TestCluster::warnings() const {
+  return unknown_settings(test_broker_arguments(options_, places_, 1));
 }
 
 }  // namespace faultline

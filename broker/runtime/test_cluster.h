@@ -11,6 +11,8 @@
 #include "broker/runtime/relays.h"
 #include "broker/runtime/test_broker.h"
 #include "broker/runtime/test_cluster_options.h"
+#include "broker/runtime/test_security.h"
+#include "broker/runtime/test_wait.h"
 
 namespace faultline {
 
@@ -35,6 +37,10 @@ class TestCluster {
   // Returns the address for clients.
   std::string address(int id) const;
   std::string addresses() const;  // of all brokers, with commas
+  const std::string& protocol() const { return options_.security; }
+  const TestSecurity& security() const { return security_; }
+  // Returns what the user must know about the settings. Call it after open().
+  std::vector<std::string> warnings() const;
 
   // Starts those that are not running, and waits until they are ready.
   Task<Result<void>> start(Ids ids);
@@ -44,6 +50,8 @@ class TestCluster {
   // Returns the leader of a partition. Waits while that is a broker that does not respond. Fails
   // with kNotFound if the partition does not exist.
   Task<Result<int>> leader(std::string topic, int32_t partition);
+  // Fails like wait_for_goal().
+  Task<Result<void>> wait_for(WaitGoal goal);
 
  private:
   Result<void> choose_ports();
@@ -52,7 +60,8 @@ class TestCluster {
   bool responds(int id) { return broker(id).is_running() && !broker(id).is_paused(); }
 
   RealEnv& real_;
-  const TestClusterOptions options_;
+  TestClusterOptions options_;
+  TestSecurity security_;
   const std::string program_;
   const std::string folder_;
   Ids ids_;

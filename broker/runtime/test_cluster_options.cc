@@ -61,6 +61,26 @@ Result<void> read_property(const std::string& name, const std::string& value,
   return {};
 }
 
+// Returns the other arguments.
+Result<std::vector<const char*>> take_security(std::span<const char* const> arguments,
+                                               std::string& protocol) {
+  constexpr std::string_view kChoices[] = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
+  std::vector<const char*> others;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const std::string_view each = arguments[i];
+    if (each == "--security")
+      protocol = ++i < arguments.size() ? arguments[i] : "";
+    else if (each.starts_with("--security="))
+      protocol = each.substr(each.find('=') + 1);
+    else
+      others.push_back(arguments[i]);
+  }
+  if (std::ranges::find(kChoices, protocol) == std::end(kChoices))
+    return reject("security must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, not `" + protocol +
+                  "`");
+  return others;
+}
+
 }  // namespace
 
 Result<TestClusterOptions> parse_test_cluster(std::span<const char* const> arguments) {
@@ -71,7 +91,8 @@ Result<TestClusterOptions> parse_test_cluster(std::span<const char* const> argum
   const bool is_number = error == std::errc() && end == count.data() + count.size();
   if (!is_number || options.brokers < 1 || options.brokers > TestClusterOptions::kBrokersMax)
     return reject("expected a number of brokers from 1 to 9, not `" + std::string(count) + "`");
-  TRY_ASSIGN(const CommandLine line, parse_command_line(arguments.subspan(1)));
+  TRY_ASSIGN(const auto others, take_security(arguments.subspan(1), options.security));
+  TRY_ASSIGN(const CommandLine line, parse_command_line(others));
   if (!line.config_file.empty() || line.wants_format)
     return reject("--config and --format are for single brokers; use --set NAME=VALUE");
   options.is_verbose = line.is_verbose;
@@ -95,25 +116,40 @@ std::vector<std::string> test_broker_arguments(const TestClusterOptions& options
     for (const std::string_view each : kImpatient) set(std::string(each));
   }
   for (const std::string& each : options.settings) set(each);
-  const std::string for_clients = std::string(kPlain) + own.clients.to_string();
-  const std::string advertised = std::string(kPlain) + own.advertised.to_string();
-  if (is_alone) {
+  const std::string for_clients = options.security + "://" + own.clients.to_string();
+  const std::string advertised = options.security + "://" + own.advertised.to_string();
+  if (!options.has_inner_listener()) {
     set("listeners=" + for_clients);
     set("advertised.listeners=" + advertised);
     return arguments;
   }
   const auto local = [](uint16_t port) { return "127.0.0.1:" + std::to_string(port); };
   set("node.id=" + std::to_string(id));
-  set("listener.security.protocol.map=BROKERS:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
-  set("listeners=BROKERS://" + local(own.brokers) + "," + for_clients + ",CONTROLLER://" +
-      local(own.controllers));
-  set("advertised.listeners=BROKERS://" + local(own.brokers_relay) + "," + advertised);
+  set("listener.security.protocol.map=BROKERS:PLAINTEXT," + options.security + ":" +
+      options.security + ",CONTROLLER:PLAINTEXT");
+  set("listeners=BROKERS://" + local(own.brokers) + "," + for_clients +
+      (is_alone ? "" : ",CONTROLLER://" + local(own.controllers)));
+  set("advertised.listeners=BROKERS://" + local(is_alone ? own.brokers : own.brokers_relay) + "," +
+      advertised);
+  if (is_alone) return arguments;
   std::string voters;
   for (size_t i = 0; i < places.size(); ++i)
     voters +=
         (i == 0 ? "" : ",") + std::to_string(i + 1) + "@" + local(places[i].controllers_relay);
   set("controller.quorum.voters=" + voters);
   return arguments;
+}
+
+std::vector<std::string> unknown_settings(const std::vector<std::string>& arguments) {
+  std::vector<const char*> texts = {"--data", "unused"};
+  for (const std::string& each : arguments) texts.push_back(each.c_str());
+  const Result<CommandLine> line = parse_command_line(texts);
+  if (!line) return {};  // the broker does not start, and says why
+  Result<BrokerOptions> options = broker_options(*line, "");
+  if (!options) return {};
+  std::erase_if(options->warnings,
+                [](const std::string& each) { return !each.starts_with("unknown "); });
+  return options->warnings;
 }
 
 }  // namespace faultline

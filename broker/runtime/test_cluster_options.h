@@ -24,6 +24,10 @@ struct TestClusterOptions {
   Endpoint control{"127.0.0.1", 0};
   std::vector<std::string> settings;  // NAME=VALUE, for each broker
   bool is_verbose = false;
+  std::string security = "PLAINTEXT";  // the protocol for clients
+
+  // Whether brokers have a plain listener on loopback, for each other and for the test cluster.
+  bool has_inner_listener() const { return brokers > 1 || security != "PLAINTEXT"; }
 };
 
 // `arguments` are those after --test-cluster. Fails with kInvalidArgument and a sentence for the
@@ -45,5 +49,8 @@ struct TestBrokerPlaces {
 // entry for each broker.
 std::vector<std::string> test_broker_arguments(const TestClusterOptions& options,
                                                std::span<const TestBrokerPlaces> places, int id);
+
+// Returns a sentence for each setting that a broker with these arguments ignores as unknown.
+std::vector<std::string> unknown_settings(const std::vector<std::string>& arguments);
 
 }  // namespace faultline

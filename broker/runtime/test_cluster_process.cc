@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "broker/runtime/test_cluster_process.h"
 
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 
@@ -86,6 +87,8 @@ class TestClusterProcess {
   Task<void> open(Result<void>* opened) {
     *opened = co_await cluster_.open();
     if (!*opened) co_return;
+    for (const std::string& each : cluster_.warnings())  // few tests read the brokers' logs
+      std::fprintf(stderr, "faultline-broker: warning: %s\n", each.c_str());
     const Result<Endpoint> control = server_.start(control_at_);
     if (!control) {
       *opened = std::unexpected(control.error());

@@ -23,8 +23,10 @@ HttpAnswer refuse_test(const std::string& sentence) {
 }
 
 HttpAnswer no_such_path() {
-  return answer_json(
-      {{"message", "use /brokers, /heal, /repair, /topics/NAME/PARTITION/leader or /errors"}}, 404);
+  return answer_json({{"message",
+                       "use /brokers, /heal, /repair, /topics/NAME/PARTITION/leader, /wait, "
+                       "/security or /errors"}},
+                     404);
 }
 
 // "/brokers/2/kill" has the parts "brokers", "2" and "kill".
@@ -45,7 +47,33 @@ int number_of(const std::string& text) {
   return error == std::errc() && end == text.data() + text.size() ? number : -1;
 }
 
+TestJson list_triggered(const std::vector<SharedErrors::Triggered>& requests) {
+  TestJson triggered = TestJson::array();
+  for (const SharedErrors::Triggered& each : requests)
+    triggered.push_back({{"number", each.shared + 1},
+                         {"api", each.api},
+                         {"client", each.client},
+                         {"broker", each.broker},
+                         {"time_ms", each.time_ms}});
+  return triggered;
+}
+
+HttpAnswer describe_security(const std::string& protocol, const TestSecurity& security) {
+  TestJson json = {{"protocol", protocol}};
+  if (!security.authority.empty()) json["ca"] = security.authority;
+  if (!security.user.empty()) {
+    json["mechanism"] = "PLAIN";
+    json["username"] = security.user;
+    json["password"] = security.password;
+  }
+  return answer_json(json);
+}
+
 }  // namespace
+
+std::string triggered_as_json(const std::vector<SharedErrors::Triggered>& requests) {
+  return list_triggered(requests).dump(-1, ' ', false, TestJson::error_handler_t::replace);
+}
 
 Task<HttpAnswer> TestControl::serve(HttpRequest request) {
   // A process closes its connections a moment before it ends.
@@ -70,6 +98,12 @@ Task<HttpAnswer> TestControl::serve(HttpRequest request) {
   }
   if (first == "topics" && path.size() == 4 && path[3] == "leader" && is_get) {
     HttpAnswer answer = co_await find_leader(path[1], path[2]);
+    co_return answer;
+  }
+  if (first == "security" && path.size() == 1 && is_get)
+    co_return describe_security(cluster_.protocol(), cluster_.security());
+  if (first == "wait" && path.size() == 1 && is_post) {
+    HttpAnswer answer = co_await wait(std::move(request.body));
     co_return answer;
   }
   if (first != "errors" || path.size() != 1) co_return no_such_path();
@@ -135,6 +169,15 @@ Task<HttpAnswer> TestControl::find_leader(std::string topic, std::string partiti
   const Result<int> leader = co_await cluster_.leader(std::move(topic), number);
   if (!leader) co_return refuse_test(leader.error().detail);
   co_return answer_json({{"broker", *leader}});
+}
+
+Task<HttpAnswer> TestControl::wait(std::string body) {
+  const Result<WaitGoal> goal = parse_wait_goal(body);
+  if (!goal) co_return refuse_test(goal.error().detail);
+  Task<Result<void>> waiting = cluster_.wait_for(*goal);
+  const Result<void> reached = co_await std::move(waiting);
+  if (!reached) co_return refuse_test(reached.error().detail);
+  co_return answer_json(TestJson::object());
 }
 
 HttpAnswer TestControl::list_brokers() {
@@ -203,14 +246,8 @@ HttpAnswer TestControl::list_errors() {
     error["triggered"] = counts_.triggered_count(static_cast<int32_t>(i));
     errors.push_back(std::move(error));
   }
-  TestJson triggered = TestJson::array();
-  for (const SharedErrors::Triggered& each : counts_.triggered())
-    triggered.push_back({{"number", each.shared + 1},
-                         {"api", each.api},
-                         {"client", each.client},
-                         {"broker", each.broker},
-                         {"time_ms", each.time_ms}});
-  return answer_json({{"errors", std::move(errors)}, {"triggered", std::move(triggered)}});
+  return answer_json(
+      {{"errors", std::move(errors)}, {"triggered", list_triggered(counts_.triggered())}});
 }
 
 TestCluster::Ids TestControl::read_ids(const std::string& text) const {

@@ -11,6 +11,8 @@
 //   2
 //                                    chooses one
 //   GET /brokers/2/log               the end of its log
+//   GET /security                    what clients need for TLS and to log in
+//   POST /wait                       answers when a goal is reached (test_wait.h)
 #pragma once
 
 #include <string>
@@ -21,6 +23,9 @@
 #include "broker/runtime/test_cluster.h"
 
 namespace faultline {
+
+// Returns the list "triggered" of GET /errors.
+std::string triggered_as_json(const std::vector<SharedErrors::Triggered>& requests);
 
 class TestControl {
  public:
@@ -40,6 +45,7 @@ class TestControl {
   Task<HttpAnswer> act(std::string action, TestCluster::Ids ids);
   Task<HttpAnswer> repair();
   Task<HttpAnswer> find_leader(std::string topic, std::string partition);
+  Task<HttpAnswer> wait(std::string body);
   Task<HttpAnswer> add_error(std::string body);
   // Sends the errors that concern these brokers to them, after they have started.
   Task<Result<void>> renew_errors(TestCluster::Ids ids);

@@ -41,6 +41,7 @@ run_clients() {
   install kcat
   install_clients
   npm_ci tests/clients/kafkajs build/clients/kafkajs
+  npm_ci tests/clients/jest build/clients/jest
   build_franz_go
   install_kafka_tools
   install_jars "Spring Kafka" tests/clients/junit/pom.xml junit

@@ -52,6 +52,10 @@ class JUnit(unittest.TestCase):
     def test_with_spring_kafka(self):
         self.assertEqual(self.run_tests(selected=["--select-class", "SpringKafkaTest"])[1], 1)
 
+    def test_with_several_spring_classes(self):
+        classes = ("SpringClassesTest", "SpringSecureTest", "SpringOneInstanceTest")
+        self.assertEqual(self.run_tests(selected=[f"--select-class={each}" for each in classes])[1], 5)
+
     def test_in_a_container(self):
         docker = self.folder / "docker"
         docker.write_text(DOCKER, encoding="ascii")

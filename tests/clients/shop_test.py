@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The test on docs/testing.md, in each of its languages: the leader dies in the middle of a transaction. Run by run.py.
 
-Method: the code is copied from the page into a new project, which uses the module of its language as the page says.
+Method: the code is copied from the page into a new project, which uses the module of its language as the page says. The tests
+in go_module/ and jest/ run in the same way.
 """
 import os
 import pathlib
@@ -69,9 +70,11 @@ class Shop(unittest.TestCase):
         for name in ("go.mod", "go.sum"):
             shutil.copy(source / name, self.folder)
         self.write("shop_test.go", code_on_page("go"))
+        shutil.copy(source.with_name("go_module") / "secure_test.go", self.folder)
         self.run_in_folder(go, "mod", "edit", "-require=faultline@v0.0.0", f"-replace=faultline={ROOT / 'analysis' / 'go'}")
         output = self.run_in_folder(go, "test", "-v", ".", GOFLAGS="-mod=mod", GOTOOLCHAIN="local", GOPROXY="off")
         self.assertIn("--- PASS: TestNoOrderIsLost", output)
+        self.assertIn("--- PASS: TestSecureClusterAndWaits", output)
 
     def test_node(self):
         modules = BUILD / "clients" / "kafkajs" / "node_modules"
@@ -82,6 +85,21 @@ class Shop(unittest.TestCase):
         self.write("package.json", '{"type": "module"}')
         self.write("shop.test.js", code_on_page("js"))
         self.assertRegex(self.run_in_folder("node", "--test"), r"# pass 1\b")
+
+    def test_jest_and_typescript(self):
+        modules = BUILD / "clients" / "jest" / "node_modules"
+        self.need(modules, program="node")
+        shutil.copytree(ROOT / "tests" / "clients" / "jest", self.folder, dirs_exist_ok=True)
+        (self.folder / "node_modules").mkdir()
+        (self.folder / "node_modules" / "faultline").symlink_to(ROOT / "analysis" / "node")
+        for name in ("kafkajs", "@types"):
+            (self.folder / "node_modules" / name).symlink_to(modules / name)
+        output = self.run_in_folder(modules / ".bin" / "jest", "--runInBand", "--json", "--cacheDirectory", "cache")
+        self.assertIn('"numPassedTests":6', output)
+        shutil.copy(self.folder / "types.ts", self.folder / "as_module.mts")
+        for kind, file in (("commonjs", "types.ts"), ("nodenext", "as_module.mts")):
+            self.run_in_folder(modules / ".bin" / "tsc", "--strict", "--noEmit", "--skipLibCheck", "--types", "node", "--target", "es2022",
+                               "--lib", "es2022", "--module", kind, file)
 
 
 if __name__ == "__main__":

@@ -41,9 +41,10 @@ def node() -> Iterator[str]:
 
     yield "node package " + re.findall(r'"name": "(.*)"', source(ANALYSIS / "node/package.json"))[0]
     text = source(ANALYSIS / "node/faultline.js")
-    for name, parameters in re.findall(r"(?m)^export (?:async )?function (\w+)\((.*)\)", text):
+    exported = re.findall(r"module\.exports = \{ (.*) \}", text)[0].replace(", ", "|")
+    for name, parameters in re.findall(rf"(?m)^(?:async )?function ({exported})\((.*)\)", text):
         yield from function(name, parameters)
-    for name, body in re.findall(r"(?ms)^export class (\w+) \{(.*?)^\}", text):
+    for name, body in re.findall(rf"(?ms)^class ({exported}) \{{(.*?)^\}}", text):
         yield from (f"node {name}.{field}" for field in re.findall(r"\bthis\.(\w+) =", body))
         for method, parameters in re.findall(r"(?m)^  (?:async )?(?!constructor)(\w+)(?: = )?\((.*?)\)", body):
             yield from function(f"{name}.{method}", parameters)

@@ -2,16 +2,20 @@
 """A real broker for your tests. It listens on a free port, and its data is deleted at the end."""
 import json
 import os
+import re
 import select
 import shutil
 import signal
 import subprocess
 import tempfile
+import time
+import warnings
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from types import TracebackType
 from typing import Self
 
+from faultline import queries
 from faultline.errors import Errors
 from faultline.program import FaultlineError, find, wasm_module
 from faultline.security import Keys
@@ -98,7 +102,7 @@ class Broker:
         ready, _, _ = select.select([self._process.stdout], [], [], START_SECONDS)
         line = self._process.stdout.readline().decode() if ready else ""
         if line.startswith("control on "):
-            self.errors = Errors(line.removeprefix("control on ").strip())
+            self._attach(Errors(line.removeprefix("control on ").strip()))
             line = self._process.stdout.readline().decode()
         if not line.startswith("listening on "):
             self.kill()
@@ -111,10 +115,19 @@ class Broker:
         """Lets the next request of this API fail: broker.fail("EndTxn", "NOT_COORDINATOR"), or with "disconnect" (it is not handled),
         "lose_response" (it is handled, but the client never learns that), "silence", "delay" (of `delay` seconds), "throttle" (the
         client is told to wait for `delay` seconds) or "crash" (the broker dies). `times=0`: always.
-        `broker.errors.triggered` lists what has failed; restarting the broker forgets all errors. `shared` is for Cluster.fail()."""
+        `broker.errors.triggered` lists what has failed; a restart forgets all errors, except in a cluster. `shared` is for Cluster.fail()."""
         return self.errors.add(api=api, error=error, times=times, skip=skip, probability=probability, client=client, topic=topic,
                                partition=partition, group=group, transactional_id=transactional_id,
                                takes_effect=takes_effect or None, shared=shared, delay_ms=round(delay * 1000) or None)
+
+    def wait_for_records(self, topic: str, count: int, *, timeout: float = queries.WAIT_SECONDS) -> None:
+        """Waits until a read_committed consumer can read at least `count` records of the topic. After `timeout` seconds, raises a
+        TimeoutError that says what is missing."""
+        self._wait(timeout, topic=topic, records=count)
+
+    def wait_for_group(self, group: str, topic: str, *, timeout: float = queries.WAIT_SECONDS) -> None:
+        """Waits until the consumer group has committed past all records of the topic. Fails like wait_for_records()."""
+        self._wait(timeout, topic=topic, group=group)
 
     def kill(self) -> None:
         """Like kill -9: clients see broken connections. Written data survives, and is there again after start()."""
@@ -151,6 +164,12 @@ class Broker:
     def __repr__(self) -> str:
         return f"<Broker {self.bootstrap_servers}{'' if self._process else ', not running'}>"
 
+    def _attach(self, errors: Errors) -> None:
+        self.errors = errors
+
+    def _wait(self, timeout: float, **goal: object) -> None:
+        queries.wait([self.bootstrap_servers], timeout, settings=self._keys.properties_file() if self._keys else "", **goal)
+
     def _end(self, *, is_clean: bool) -> None:
         if self._process is None:
             return
@@ -179,6 +198,7 @@ def broker(*, verbose: bool = False, security: str = "PLAINTEXT", **configs: obj
     started = kind(*(["--verbose"] if verbose else []), *as_properties(configs), security=security)
     try:
         started.start()
+        warn_of_unknown_settings(started)
     except BaseException:
         started.close()
         raise
@@ -188,7 +208,18 @@ def broker(*, verbose: bool = False, security: str = "PLAINTEXT", **configs: obj
 def as_properties(configs: Mapping[str, object]) -> Iterator[str]:
     """Turns {"num_partitions": 3} into --set num.partitions=3."""
     for name, value in configs.items():
+        if name.isalnum() and name != "listeners":  # all other names of Kafka have several words
+            raise BrokerError(f"unknown configuration {name}: it is neither an option nor a setting of Kafka")
         yield from ("--set", f"{name.replace('_', '.')}={value if isinstance(value, str) else json.dumps(value)}")
+
+
+def warn_of_unknown_settings(started: Broker) -> None:
+    """Repeats these warnings of the broker, because few tests read its log."""
+    until = time.monotonic() + 1
+    while "event=broker.started" not in started.log and time.monotonic() < until:  # another thread writes the log
+        time.sleep(0.001)
+    for sentence in re.findall(r"unknown configuration .*? is ignored", started.log):
+        warnings.warn(sentence, stacklevel=3)
 
 
 def _has_room(folder: Path) -> bool:

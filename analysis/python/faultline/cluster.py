@@ -5,19 +5,21 @@ import io
 import random
 import socket
 import struct
-import tempfile
 import time
 from types import TracebackType
 from typing import Any, Self
 
-from faultline.broker import START_SECONDS, Broker, BrokerError, as_properties
+from faultline import queries
+from faultline.broker import START_SECONDS, Broker, BrokerError, as_properties, warn_of_unknown_settings
+from faultline.cluster_errors import NodeErrors, SharedCounts
+from faultline.errors import Errors
 from faultline.program import need_native
+from faultline.security import Keys
 from faultline.wiring import Wiring
 
 # Kafka's defaults for three brokers, except that a dead broker is detected after two seconds instead of nine.
 _CONFIGS = {"min_insync_replicas": 2, "broker_session_timeout_ms": 2000,
-            "broker_heartbeat_interval_ms": 300, "replica_lag_time_max_ms": 3000,
-            "listener_security_protocol_map": "BROKERS:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"}
+            "broker_heartbeat_interval_ms": 300, "replica_lag_time_max_ms": 3000}
 
 _METADATA_SECONDS = 2.0
 
@@ -25,16 +27,30 @@ _METADATA_SECONDS = 2.0
 class Cluster:
     """Created by cluster(). cluster[2] is the broker with node id 2. Each can be killed, paused and restarted by itself."""
 
-    def __init__(self) -> None:
-        self._nodes: dict[int, Broker] = {}
+    def __init__(self, *, security: str = "PLAINTEXT") -> None:
+        self._protocol = security
+        self._keys = Keys(security) if security != "PLAINTEXT" else None
+        self._nodes: dict[int, _Node] = {}
         self._brokers: list[Broker] = []  # the nodes that serve clients
+        self._inner_ports: dict[int, int] = {}  # where they serve other brokers, without TLS or a login
         self._wiring = Wiring()
-        self._counts = tempfile.NamedTemporaryFile(prefix="faultline-errors-")  # noqa: SIM115 - close() closes it
-        self._errors = 0
+        self._counts = SharedCounts()
 
     @property
     def bootstrap_servers(self) -> str:
         return ",".join(broker.bootstrap_servers for broker in self._brokers)
+
+    @property
+    def librdkafka_settings(self) -> dict[str, str]:
+        """Everything a confluent-kafka client needs to connect, as a user with all permissions."""
+        settings = self._keys.librdkafka_settings() if self._keys else {}
+        return settings | {"bootstrap.servers": self.bootstrap_servers}
+
+    @property
+    def kafka_python_settings(self) -> dict[str, str]:
+        """The client settings for kafka-python: KafkaProducer(**cluster.kafka_python_settings)."""
+        settings = self._keys.kafka_python_settings() if self._keys else {}
+        return settings | {"bootstrap_servers": self.bootstrap_servers}
 
     def __getitem__(self, node: int) -> Broker:
         return self._nodes[node]
@@ -43,29 +59,32 @@ class Cluster:
         """Returns the broker that leads this partition. After a failure, waits for the new leader."""
         until = time.monotonic() + START_SECONDS
         while time.monotonic() < until:
-            for broker in self._brokers:
+            for port in self._inner_ports.values():
                 with contextlib.suppress(OSError, EOFError):  # it is down
-                    leader = self._nodes.get(_leader_known_to(broker.port, topic, partition))
-                    if leader and _answers(leader.port):
-                        return leader
+                    leader = _leader_known_to(port, topic, partition)
+                    if leader in self._inner_ports and _answers(self._inner_ports[leader]):
+                        return self[leader]
             time.sleep(0.02)
         raise BrokerError(f"{topic}-{partition} has no leader")
 
     def fail(self, api: str, error: str, **options: Any) -> None:
         """Like Broker.fail(), but for requests to any broker: cluster.fail("EndTxn", "lose_response") fails one of them."""
+        slot = next(self._counts.slots)
         for broker in self._brokers:
-            with contextlib.suppress(OSError):  # it is down
-                broker.fail(api, error, shared=self._errors, **options)
-        self._errors += 1
+            broker.fail(api, error, shared=slot, **options)
 
     @property
     def triggered(self) -> list[dict[str, Any]]:
-        """The requests that failed on demand, in order, without those of brokers that have been down since."""
-        found: list[dict[str, Any]] = []
-        for broker in self._brokers:
-            with contextlib.suppress(OSError):  # it is down
-                found += broker.errors.triggered
-        return sorted(found, key=lambda each: int(each["time_ms"]))
+        """The requests that failed on demand, in order, also at brokers that have died since."""
+        return [found for each in self._counts.triggered() for found in self._nodes[each["broker"]].errors.select([each])]
+
+    def wait_for_records(self, topic: str, count: int, *, timeout: float = queries.WAIT_SECONDS) -> None:
+        """See Broker.wait_for_records(). Brokers may fail meanwhile."""
+        self[1].wait_for_records(topic, count, timeout=timeout)
+
+    def wait_for_group(self, group: str, topic: str, *, timeout: float = queries.WAIT_SECONDS) -> None:
+        """See Broker.wait_for_group(). Brokers may fail meanwhile."""
+        self[1].wait_for_group(group, topic, timeout=timeout)
 
     def cut(self, *nodes: int) -> None:
         """Cuts the network between these brokers and the others. Clients still reach all of them."""
@@ -76,7 +95,11 @@ class Cluster:
 
     def start(self, count: int, controllers: int, configs: dict[str, object]) -> None:
         nodes = range(1, count + controllers + 1)
-        configs = {"default_replication_factor": min(count, 3), "faultline.control.shared": self._counts.name, **_CONFIGS, **configs}
+        configs = {"default_replication_factor": min(count, 3), "faultline.control.shared": self._counts.file.name, **_CONFIGS,
+                   "listener_security_protocol_map": f"BROKERS:PLAINTEXT,{self._protocol}:{self._protocol},CONTROLLER:PLAINTEXT",
+                   **(self._keys.broker_settings() if self._keys else {}), **configs}
+        if self._protocol.startswith("SASL_"):  # nodes reach each other without a login
+            configs["super.users"] = f"{configs.pop('super_users', configs['super.users'])};User:ANONYMOUS"
         ports = iter(_free_ports(3 * len(nodes)))
         for_brokers, for_clients, for_controllers = ({node: next(ports) for node in nodes} for _ in range(3))
         voting = nodes[count:] or nodes
@@ -86,7 +109,8 @@ class Cluster:
             listeners: list[str] = []
             places: dict[str, str] = {}
             if node <= count:
-                clients = f"PLAINTEXT://127.0.0.1:{for_clients[node]}"
+                clients = f"{self._protocol}://127.0.0.1:{for_clients[node]}"
+                self._inner_ports[node] = for_brokers[node]
                 roles.append("broker")
                 listeners += [f"BROKERS://127.0.0.1:{for_brokers[node]}", clients]
                 behind_relay = self._wiring.lead_to(node, for_brokers[node])
@@ -95,8 +119,9 @@ class Cluster:
                 roles.append("controller")
                 listeners.append(f"CONTROLLER://127.0.0.1:{for_controllers[node]}")
             places |= {"process_roles": ",".join(roles), "listeners": ",".join(listeners)}
-            options = as_properties({**configs, **places, "node_id": node, "controller_quorum_voters": voters})
-            self._nodes[node] = Broker(*options, port=for_clients[node] if node <= count else for_controllers[node])
+            own = {name: value for name, value in configs.items() if node <= count or not name.endswith(".jaas.config")}  # only brokers have logins
+            options = as_properties({**own, **places, "node_id": node, "controller_quorum_voters": voters})
+            self._nodes[node] = _Node(self, node, *options, port=for_clients[node] if node <= count else for_controllers[node])
             self._nodes[node].format()
         self._brokers = [self._nodes[node] for node in nodes[:count]]
         for started in self._nodes.values():
@@ -105,7 +130,7 @@ class Cluster:
             started.wait_until_ready()
         # A client that knows only one broker is stuck if that broker dies.
         until = time.monotonic() + START_SECONDS
-        while any(_brokers_known_to(broker.port) < count for broker in self._brokers):
+        while any(_brokers_known_to(port) < count for port in self._inner_ports.values()):
             if time.monotonic() > until:
                 raise BrokerError(f"the brokers could not find each other:\n{self[1].log}")
             time.sleep(0.01)
@@ -114,7 +139,9 @@ class Cluster:
         for node in self._nodes.values():
             node.close()
         self._wiring.close()
-        self._counts.close()
+        self._counts.file.close()
+        if self._keys:
+            self._keys.close()
 
     def __enter__(self) -> Self:
         return self
@@ -123,13 +150,51 @@ class Cluster:
         self.close()
 
 
-def cluster(count: int = 3, *, controllers: int = 0, **configs: object) -> Cluster:
-    """Starts brokers that replicate to each other. `configs` are Kafka's settings, as for broker(). `controllers` is the number
+class _Node(Broker):
+    """A node of a cluster, which has the cluster's keys, errors and topics."""
+
+    errors: NodeErrors
+
+    def __init__(self, owner: Cluster, node: int, *options: str, port: int) -> None:
+        super().__init__(*options, port=port)
+        self._cluster = owner
+        self.errors = NodeErrors(node, owner._counts)
+
+    @property
+    def librdkafka_settings(self) -> dict[str, str]:
+        return self._cluster.librdkafka_settings | super().librdkafka_settings
+
+    @property
+    def kafka_python_settings(self) -> dict[str, str]:
+        return self._cluster.kafka_python_settings | super().kafka_python_settings
+
+    def pause(self) -> None:
+        super().pause()
+        self.errors.set_reachable(False)
+
+    def resume(self) -> None:
+        super().resume()
+        self.errors.set_reachable(True)
+
+    def _attach(self, errors: Errors) -> None:
+        self.errors.attach(errors)
+
+    def _end(self, *, is_clean: bool) -> None:
+        super()._end(is_clean=is_clean)
+        self.errors.set_reachable(False)
+
+    def _wait(self, timeout: float, **goal: Any) -> None:
+        queries.wait([f"127.0.0.1:{port}" for port in self._cluster._inner_ports.values()], timeout, **goal)
+
+
+def cluster(count: int = 3, *, controllers: int = 0, security: str = "PLAINTEXT", **configs: object) -> Cluster:
+    """Starts brokers that replicate to each other. `security` and `configs` are as for broker(). `controllers` is the number
     of dedicated controllers; their node ids follow those of the brokers. With none, the brokers are controllers, too."""
     need_native("fl.cluster()")
-    started = Cluster()
+    started = Cluster(security=security)
     try:
         started.start(count, controllers, configs)
+        warn_of_unknown_settings(started[1])
     except BaseException:
         started.close()
         raise

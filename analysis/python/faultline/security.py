@@ -13,7 +13,7 @@ _USER = "alice"  # has all permissions
 
 
 class Keys:
-    """The certificates and logins of one broker, in a temporary folder. close() deletes it."""
+    """The certificates and logins of a broker or cluster, in a temporary folder. close() deletes it."""
 
     def __init__(self, protocol: str) -> None:
         if protocol not in PROTOCOLS:
@@ -24,6 +24,8 @@ class Keys:
             done = subprocess.run([str(find("faultline")), "certificates", str(self.folder)], capture_output=True, text=True, check=False)
             if done.returncode:
                 raise FaultlineError(done.stderr)
+            file = Path(self.properties_file())
+            file.write_text(file.read_text(encoding="utf-8").replace("protocol=SASL_SSL", f"protocol={protocol}"), encoding="utf-8")
         except BaseException:
             self.close()
             raise
@@ -44,6 +46,10 @@ class Keys:
         settings: dict[str, str] = runpy.run_path(str(self.folder / f"{_USER}.py"))["settings"]
         settings["security_protocol"] = self.protocol
         return {name: value for name, value in settings.items() if self._has_login or not name.startswith("sasl_")}
+
+    def properties_file(self) -> str:
+        """Returns the name of a file with the settings of a Java client."""
+        return str(self.folder / f"{_USER}.properties")
 
     def close(self) -> None:
         shutil.rmtree(self.folder, ignore_errors=True)

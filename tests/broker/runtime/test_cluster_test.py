@@ -171,8 +171,34 @@ class TestCluster(unittest.TestCase):
                     ("POST", "/errors", {"api": "Prodoce", "error": "disconnect"}, "no API is called 'Prodoce'"),
                     ("POST", "/errors", {"error": "disconnect", "broker": 5}, "there is no broker 5"),
                     ("GET", "/topics/orders/x/leader", {}, "`x` is not a partition"),
+                    ("POST", "/wait", {"topic": "orders"}, 'either "records" or "group"'),
+                    ("POST", "/wait", {"topic": "orders", "records": -1}, '"records" must be an integer'),
+                    ("POST", "/wait", {"topic": "orders", "group": ""}, '"group" must be a name'),
+                    ("POST", "/wait", {"topic": "orders", "records": 1, "timeout": 1}, 'unknown key "timeout"'),
                     ("GET", "/somewhere", {}, "use /brokers")):
                 self.assertIn(sentence, brokers.ask(method, path, **body))
+
+    def test_a_wait_creates_nothing_and_meets_no_error_on_demand(self):
+        with Brokers("1", "--security=SASL_SSL", "--set", "super.users=User:bob") as brokers:
+            brokers.ask("POST", "/errors", api="Metadata", error="disconnect")
+            self.assertEqual(brokers.ask("POST", "/wait", topic="orders", records=0, timeout_ms=120), "after 120 ms, there is no topic orders")
+            self.assertEqual(brokers.ask("GET", "/errors")["triggered"], [])
+
+    def test_the_cluster_ends_during_a_wait(self):
+        body = b'{"topic": "orders", "records": 1, "timeout_ms": 600000}'
+        with socket.socket() as waiting, Brokers("1") as brokers:
+            brokers.ask("POST", "/brokers/1/pause")
+            waiting.connect(("127.0.0.1", int(brokers.control.rsplit(":", 1)[1])))
+            waiting.sendall(b"POST /wait HTTP/1.1\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+            self.assertEqual(brokers.states(), ["paused"])
+
+    def test_no_unknown_option_is_ignored(self):
+        for options, sentence in ((["--set", "my.own.thing=1"], "warning: unknown configuration my.own.thing is ignored"),
+                                  (["--security", "TLS"], "SASL_SSL, not `TLS`"), (["--security"], "security must be")):
+            with subprocess.Popen([PROGRAM, "--test-cluster", "1", *options], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                  stderr=subprocess.PIPE, text=True) as process:
+                process.stdout.readline()
+                self.assertIn(sentence, process.communicate(timeout=SECONDS)[1])
 
     def test_a_folder_with_files_is_rejected_and_left_as_it_is(self):
         with tempfile.TemporaryDirectory() as folder:

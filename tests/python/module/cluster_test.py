@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Goal: a client can be tested against cluster failures: a leader that dies, a follower that is cut off, and its return."""
 import socket
+import struct
 
 import kafka
 import pytest
@@ -79,3 +80,45 @@ def test_brokers_count_errors_on_demand_together() -> None:
                 kafka.KafkaProducer(bootstrap_servers=server, client_id="shop").partitions_for("orders")
         assert [each["client"] for each in cluster.triggered] == ["shop"]
         assert cluster.triggered[0]["api"] == "Metadata"
+
+
+def answers(broker: fl.Broker) -> bool:
+    """Sends one ApiVersions request."""
+    with socket.create_connection(("127.0.0.1", broker.port), _PATIENCE_SECONDS) as connection:
+        connection.sendall(struct.pack(">ihhih", 14, 18, 0, 1, 4) + b"shop")
+        try:
+            return bool(connection.recv(1))
+        except ConnectionResetError:
+            return False
+
+
+def test_errors_and_failed_requests_outlive_a_broker() -> None:
+    with fl.cluster(1) as cluster:
+        node = cluster[1]
+        with pytest.raises(fl.FaultlineError, match="Prodoce"):
+            cluster.fail("Prodoce", "crash")
+        node.fail("ApiVersions", "crash")
+        assert not answers(node)
+        assert [(each["api"], each["broker"]) for each in cluster.triggered] == [("ApiVersions", 1)]
+        cluster.fail("ApiVersions", "disconnect", times=2)
+        for expected in (False, False, True):
+            node.start()
+            assert answers(node) == expected
+        assert [each["number"] for each in cluster.triggered] == [1, 2, 2]
+        assert [each["triggered"] for each in node.errors.all] == [1, 2]
+        node.pause()
+        cluster.fail("ApiVersions", "disconnect", times=0)
+        node.resume()
+        assert not answers(node)
+        node.errors.clear()
+        assert answers(node)
+        node.start()
+        assert answers(node) and not cluster.triggered
+
+
+def test_no_unknown_option_is_ignored() -> None:
+    for start in (fl.broker, lambda **options: fl.cluster(1, **options)):
+        with pytest.raises(fl.BrokerError, match="unknown configuration encrypted"):
+            start(encrypted=True)
+        with pytest.warns(UserWarning, match="unknown configuration my.own.thing"):
+            start(my_own_thing=1).close()

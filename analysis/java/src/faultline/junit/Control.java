@@ -19,19 +19,24 @@ final class Control {
   }
 
   String get(String path) {
-    return send("GET", path, "");
+    return send("GET", path, "", TIMEOUT_MS);
   }
 
   String post(String path, String json) {
-    return send("POST", path, json);
+    return send("POST", path, json, TIMEOUT_MS);
   }
 
-  private String send(String method, String path, String json) {
+  /** For a request that contains its own deadline. */
+  void postAndWait(String path, String json) {
+    send("POST", path, json, 0);
+  }
+
+  private String send(String method, String path, String json, int timeoutMs) {
     try {
       HttpURLConnection connection =
           (HttpURLConnection) new URL("http://" + address + path).openConnection(Proxy.NO_PROXY);
       connection.setRequestMethod(method);
-      connection.setReadTimeout(TIMEOUT_MS);
+      connection.setReadTimeout(timeoutMs);
       if (method.equals("POST")) {
         connection.setDoOutput(true);
         connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));

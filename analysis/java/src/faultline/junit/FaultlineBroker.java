@@ -26,9 +26,13 @@ public @interface FaultlineBroker {
   /** Kafka's configurations of the brokers, such as {@code "num.partitions=3"}. */
   String[] config() default {};
 
+  /** The protocol for clients: also {@code "SSL"}, {@code "SASL_PLAINTEXT"} or {@code "SASL_SSL"}. See {@link Cluster#clientSettings()}. */
+  String security() default "PLAINTEXT";
+
   /**
    * A system property that contains the bootstrap servers meanwhile. With Spring Boot, use {@code
    * "spring.kafka.bootstrap-servers"}, and put this annotation on the class, above that of Spring.
+   * The class then gets a new application context, which also has the settings for {@link #security()}.
    */
   String property() default "";
 }

@@ -2,7 +2,11 @@
 package faultline.junit;
 
 import java.lang.reflect.AnnotatedElement;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -10,30 +14,68 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Implements {@link FaultlineBroker}. */
-final class FaultlineExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
+final class FaultlineExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver, TestInstancePostProcessor {
   private static final Namespace NAMESPACE = Namespace.create(FaultlineExtension.class);
+  private static final String SPRING = "spring.kafka.";
 
   /** JUnit closes it with the context of the class or method that started it. */
-  private record Started(Cluster cluster, String property, String before) implements CloseableResource {
+  private static final class Started implements CloseableResource {
+    final Cluster cluster;
+    final Map<String, String> replaced = new HashMap<>(); // system properties; null: it was not set
+    final Set<Class<?>> springTests = new HashSet<>();
+
+    Started(FaultlineBroker wanted) {
+      cluster = Cluster.startSecure(wanted.brokers(), wanted.security(), wanted.config());
+      if (!wanted.property().isEmpty()) set(wanted.property(), cluster.bootstrapServers());
+      if (wanted.property().startsWith(SPRING))
+        cluster.securitySettings().forEach((name, value) -> set(SPRING + "properties." + name, value));
+    }
+
+    private void set(String property, String value) {
+      replaced.put(property, System.setProperty(property, value));
+    }
+
     @Override
     public void close() {
-      if (before != null) System.setProperty(property, before);
-      else if (!property.isEmpty()) System.clearProperty(property);
-      cluster.close();
+      try {
+        if (!springTests.isEmpty()) cluster.repair(); // clients close slowly without their brokers
+        springTests.forEach(SpringContexts::discard);
+      } finally {
+        replaced.forEach((property, before) -> {
+          if (before == null) System.clearProperty(property);
+          else System.setProperty(property, before);
+        });
+        cluster.close();
+      }
     }
+  }
+
+  /** With one instance per class, Spring starts the application here, which is earlier than {@link #beforeAll}. */
+  @Override
+  public void postProcessTestInstance(Object instance, ExtensionContext context) {
+    if (context.getTestMethod().isEmpty()) beforeAll(context);
   }
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    start(context, context.getElement());
+    ExtensionContext.Store store = context.getStore(NAMESPACE);
+    if (store.get(context.getUniqueId()) != null) return;
+    store.put(context.getUniqueId(), "prepared");
+    boolean isNew = start(context, context.getElement());
+    Started started = store.get(Started.class, Started.class); // of an outer class, unless it is new
+    Class<?> test = context.getRequiredTestClass();
+    if (started == null || started.replaced.isEmpty() || !SpringContexts.isSpringTest(test)) return;
+    started.springTests.add(test);
+    if (isNew) SpringContexts.discard(test); // a class without brokers may have left a context
   }
 
   @Override
   public void beforeEach(ExtensionContext context) {
-    if (!start(context, context.getElement())) started(context).cluster().repair();
+    if (!start(context, context.getElement())) started(context).cluster.repair();
   }
 
   @Override
@@ -44,17 +86,14 @@ final class FaultlineExtension implements BeforeAllCallback, BeforeEachCallback,
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    Cluster cluster = started(context).cluster();
+    Cluster cluster = started(context).cluster;
     return parameter.getParameter().getType() == Cluster.class ? cluster : cluster.broker(1);
   }
 
   private static boolean start(ExtensionContext context, Optional<AnnotatedElement> element) {
     Optional<FaultlineBroker> wanted = AnnotationSupport.findAnnotation(element, FaultlineBroker.class);
     if (wanted.isEmpty()) return false;
-    String property = wanted.get().property();
-    Cluster cluster = Cluster.start(wanted.get().brokers(), wanted.get().config());
-    String before = property.isEmpty() ? null : System.setProperty(property, cluster.bootstrapServers());
-    context.getStore(NAMESPACE).put(Started.class, new Started(cluster, property, before));
+    context.getStore(NAMESPACE).put(Started.class, new Started(wanted.get()));
     return true;
   }
 

@@ -28,7 +28,7 @@ final class Program {
 
   private Program() {}
 
-  static Started start(int brokers, String... config) {
+  static Started start(int brokers, String security, String... config) {
     List<String> command = new ArrayList<>();
     Path program = Boolean.getBoolean("faultline.container") ? null : unpack();
     if (program != null) {
@@ -36,6 +36,7 @@ final class Program {
     } else {
       command.addAll(inContainer(brokers));
     }
+    if (!security.equals(Cluster.PLAINTEXT)) command.addAll(List.of("--security", security));
     for (String each : config) command.addAll(List.of("--set", each));
     try {
       Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
