@@ -438,12 +438,16 @@ void add_review(CLI::App& app, ReviewOptions& options) {
       "review", "Simulate failures of the cluster in your deployment files, and prove repairs");
   verb->add_option("PATH", options.paths,
                    "Files and folders: Strimzi, Bitnami's chart, Compose, StatefulSets, Terraform "
-                   "for MSK, properties, Spring, layouts; - is the standard input");
+                   "for MSK, properties, Spring, layouts, alert rules; - is the standard input");
   verb->add_option("--bootstrap", options.bootstrap,
                    "HOST:PORT of a running cluster; nothing is changed there");
   verb->add_option("--command-config", options.command_config, kCommandConfig)
       ->needs("--bootstrap");
   verb->add_option("--set", options.sets, "NAME=VALUE: supply a variable, or override a setting")
+      ->expected(1)
+      ->take_all();
+  verb->add_option("--label", options.labels,
+                   "NAME=VALUE: a label that your alert rules select, added to every series")
       ->expected(1)
       ->take_all();
   verb->add_option("--accept", options.accepted,

@@ -41,16 +41,6 @@ std::expected<std::vector<monitoring::RuleGroup>, Exit> load_rules(
   return groups;
 }
 
-// Returns false if a label is not NAME=VALUE.
-bool read_labels(const std::vector<std::string>& texts, monitoring::Labels& labels) {
-  for (const std::string& text : texts) {
-    const size_t equals = text.find('=');
-    if (equals == text.npos || equals == 0) return false;
-    labels[text.substr(0, equals)] = text.substr(equals + 1);
-  }
-  return true;
-}
-
 // Recording rules are listed only if they could not be evaluated.
 void keep_alerts(std::vector<monitoring::AlertOutcome>& outcomes) {
   std::erase_if(outcomes, [](const monitoring::AlertOutcome& each) {
@@ -89,7 +79,7 @@ Exit metrics(const MetricsOptions& options, const Console& console) {
         console, fmt::format("--every {}: expected at least {}, such as 15s", options.every,
                              scenarios::format_duration(kShortestInterval)));
   monitoring::ScrapeOptions scraping{.interval = *interval, .labels = {}};
-  if (!read_labels(options.labels, scraping.labels))
+  if (!monitoring::read_labels(options.labels, scraping.labels))
     return refuse_metrics(console, "--label: expected NAME=VALUE, such as namespace=kafka");
   const auto rules = load_rules(options.alerts, console);
   if (!rules) return rules.error();

@@ -10,6 +10,7 @@
 #include "analysis/cli/processors.h"
 #include "analysis/cli/review_options.h"
 #include "analysis/cli/waiting_line.h"
+#include "analysis/review/alarms.h"
 #include "analysis/review/output.h"
 #include "analysis/review/read/read.h"
 #include "analysis/support/output/shell_text.h"
@@ -50,9 +51,9 @@ class DeploymentFiles {
   void add_folder(const fs::path& folder) {
     constexpr std::string_view kGenerated[] = {".git", ".terraform", ".venv", "node_modules",
                                                "target"};
-    constexpr std::string_view kEnds[] = {".yaml", ".yml",   ".json",       ".tf",   ".tfvars",
-                                          ".tpl",  ".tftpl", ".properties", ".conf", ".config",
-                                          ".cfg",  ".env",   ".txt",        ".csv",  ""};
+    constexpr std::string_view kEnds[] = {
+        ".yaml", ".yml",    ".json", ".tf",  ".tfvars", ".tpl", ".tftpl", ".properties",
+        ".conf", ".config", ".cfg",  ".env", ".txt",    ".csv", ".rules", ""};
     std::error_code error;
     for (fs::recursive_directory_iterator each(folder, fs::directory_options::none, error);
          !error && each != fs::recursive_directory_iterator(); each.increment(error)) {
@@ -93,7 +94,8 @@ Result<review::Deployment> running_cluster(const ReviewOptions& options, const C
 }
 
 review::Reviews reviews_of(const ReviewOptions& options,
-                           const std::map<std::string, std::string>& sets, const Console& console) {
+                           const std::map<std::string, std::string>& sets,
+                           const monitoring::Labels& labels, const Console& console) {
   DeploymentFiles loaded;
   for (const std::string& path : options.paths) loaded.add_named(path);
   std::vector<review::Deployment> running;
@@ -106,6 +108,7 @@ review::Reviews reviews_of(const ReviewOptions& options,
   std::vector<review::File> files;
   files.reserve(loaded.files.size());
   for (auto& [name, file] : loaded.files) files.push_back(std::move(file));
+  const std::vector<review::RuleFile> rules = review::find_rule_files(files);
   review::Reading reading = review::read_deployments(std::move(files), sets, std::move(running));
   review::Reviews reviews{.errors = reading.errors, .skipped = reading.skipped};
   WaitingLine line(console);
@@ -117,6 +120,7 @@ review::Reviews reviews_of(const ReviewOptions& options,
     });
   });
   for (review::Deployment& each : reading.deployments) add_review(std::move(each), player, reviews);
+  add_alarms(rules, labels, reviews);
   return reviews;
 }
 
@@ -190,13 +194,16 @@ Exit review_verb(const ReviewOptions& options, const Console& console) {
       return refuse(console, Exit::kBadUsage, "--set expects NAME=VALUE").error();
     sets[each.substr(0, equals)] = each.substr(equals + 1);
   }
+  monitoring::Labels labels;
+  if (!monitoring::read_labels(options.labels, labels))
+    return refuse(console, Exit::kBadUsage, "--label expects NAME=VALUE").error();
   const auto outputs = {std::tuple(options.sarif, Content::kReview, &review::sarif_of),
                         std::tuple(options.junit, Content::kJunit, &review::junit_of),
                         std::tuple(options.markdown, Content::kReview, &review::markdown_of),
                         std::tuple(options.page, Content::kPage, &review::page_of)};
   for (const auto& [path, content, write] : outputs)
     if (!path.empty() && !can_save(path, content, console)) return Exit::kNoInput;
-  review::Reviews reviews = reviews_of(options, sets, console);
+  review::Reviews reviews = reviews_of(options, sets, labels, console);
   for (const std::string& rule : accept(reviews, options.accepted))
     console.complain(fmt::format("faultline: warning: --accept {} matches no weakness\n", rule));
   print_reviews(reviews, options, console);

@@ -16,7 +16,8 @@ struct ReviewOptions {
   std::string command_config;
   std::vector<std::string> sets;
   std::vector<std::string> accepted;
-  std::string out;  // the folder for scenarios; like the next four, empty: none
+  std::vector<std::string> labels;  // NAME=VALUE, added to every series that alerts read
+  std::string out;                  // the folder for scenarios; like the next four, empty: none
   std::string sarif;
   std::string junit;
   std::string markdown;

@@ -33,6 +33,16 @@ Json value_json(const Value& value) {
           {"default_of", or_null(value.default_of)}};
 }
 
+Json alarm_json(const Alarm& alarm) {
+  constexpr const char* kStates[] = {"fired", "pending", "cannot tell", "quiet"};
+  return {{"name", alarm.name},
+          {"file", alarm.rule.file},
+          {"line", alarm.rule.line > 0 ? Json(alarm.rule.line) : Json()},
+          {"state", kStates[alarm.state]},
+          {"after_ms", alarm.state == Alarm::kFires ? Json(alarm.after_ms) : Json()},
+          {"reason", or_null(alarm.reason)}};
+}
+
 Json finding_json(const Review& review, const Finding& finding) {
   const Damage damage = review.damage_of(finding);
   const Subject subject = finding.harms[0].subject;
@@ -54,6 +64,8 @@ Json finding_json(const Review& review, const Finding& finding) {
        {"waited_ms", damage.waited_ms},
        {"repair", or_null(finding.repair.text)},
        {"accepted", finding.is_accepted}});
+  json["alerts"] = Json::array();
+  for (const Alarm& alarm : finding.alarms) json["alerts"].push_back(alarm_json(alarm));
   std::set<std::string> seen;
   for (const Value& each : finding.repair.causes)
     if (seen.insert(each.key + each.place()).second) json["causes"].push_back(value_json(each));

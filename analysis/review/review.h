@@ -16,13 +16,25 @@ struct Harm {
   Subject subject = 0;
 };
 
+// What an alert rule does during a failure.
+struct Alarm {
+  enum State : uint8_t { kFires, kPending, kCannotTell, kQuiet };
+
+  std::string name{};  // of the file, if that cannot be read
+  Value rule{};        // its file and line
+  State state = kQuiet;
+  int64_t after_ms = 0;  // from the start of the failure until it fires
+  std::string reason{};
+};
+
 struct Finding {
   Repair repair{};            // without a text if none is known
   std::vector<Harm> harms{};  // the worst first
   std::set<std::string> topics{};
   std::string repaired{};  // the scenario of the first harm, with all repairs
   bool is_accepted = false;
-  size_t number = 0;  // from 1, through all clusters
+  size_t number = 0;            // from 1, through all clusters
+  std::vector<Alarm> alarms{};  // during the first harm; by state, then by time
 };
 
 struct Review {
@@ -37,6 +49,7 @@ struct Review {
   Sample sample{};
   std::vector<Trial> trials{};
   std::vector<Finding> findings{};
+  std::vector<std::string> rule_files{};
 };
 
 struct Reviews {

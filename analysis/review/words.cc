@@ -38,6 +38,36 @@ std::string causes_text(const Repair& repair) {
       repair.id == "storage" ? ", so the node's records and metadata end with its container" : "");
 }
 
+// Lists the first few alerts in a state.
+std::string alarms_text(const std::vector<Alarm>& alarms, Alarm::State state) {
+  const size_t most = state == Alarm::kFires ? 5 : 3;
+  std::vector<std::string> texts;
+  for (const Alarm& each : alarms) {
+    if (each.state != state) continue;
+    std::string text = each.name;
+    if (state == Alarm::kFires) text += fmt::format(" fires after {} s", each.after_ms / 1000);
+    if (!each.reason.empty())
+      text += state == Alarm::kPending ? " " + each.reason : " (" + each.reason + ")";
+    texts.push_back(std::move(text));
+  }
+  if (texts.size() > most) {
+    texts[most] = fmt::format("and {} more", texts.size() - most);
+    texts.resize(most + 1);
+  }
+  return fmt::format("{}", fmt::join(texts, ", "));
+}
+
+std::string alarms_line(const std::vector<Alarm>& alarms) {
+  const std::string firing = alarms_text(alarms, Alarm::kFires);
+  const std::string unknown = alarms_text(alarms, Alarm::kCannotTell);
+  std::vector<std::string> parts{firing, alarms_text(alarms, Alarm::kPending)};
+  if (firing.empty() && unknown.empty()) parts[0] = "none fires";
+  if (!unknown.empty()) parts.push_back("cannot tell for " + unknown);
+  if (firing.empty() && !unknown.empty()) parts.emplace_back("no other fires");
+  std::erase(parts, "");
+  return fmt::format("{}", fmt::join(parts, "; "));
+}
+
 }  // namespace
 
 std::vector<std::string> files_of(const Review& review) {
@@ -47,6 +77,7 @@ std::vector<std::string> files_of(const Review& review) {
   for (const Node& node : deployment.nodes) files.insert(node.rack.file);
   for (const Topic& topic : deployment.topics) files.insert(topic.replicas.file);
   for (const Client& client : deployment.clients) files.insert(client.file);
+  files.insert(review.rule_files.begin(), review.rule_files.end());
   std::vector<std::string> list{deployment.file};
   std::ranges::copy_if(files, std::back_inserter(list), [&](const std::string& each) {
     return !each.empty() && each != deployment.file;
@@ -96,6 +127,7 @@ Lines details_of(const Review& review, const Finding& finding) {
   if (!repair.text.empty()) lines.emplace_back("because", causes_text(repair));
   if (worst.is_wait && !review.damage_of(finding).cause.empty())
     lines.emplace_back("seen", review.damage_of(finding).cause);
+  if (!finding.alarms.empty()) lines.emplace_back("alerts", alarms_line(finding.alarms));
   std::vector<std::string> also;
   for (const bool is_wait : {false, true}) {
     std::vector<std::string> failures;

@@ -8,7 +8,9 @@
 
 #include <fmt/format.h>
 
+#include "analysis/explain/monitoring/doubts.h"
 #include "analysis/explain/monitoring/evaluate.h"
+#include "analysis/explain/monitoring/label_text.h"
 
 namespace faultline::monitoring {
 namespace {
@@ -21,65 +23,78 @@ struct ActiveAlert {
 
 class RuleState {
  public:
-  RuleState(const RuleGroup& group, const Rule& rule) {
+  RuleState(const RuleGroup& group, const Rule& rule, Duration step) : group_(group) {
     outcome_.group = group.name;
     outcome_.rule = rule;
-    Result<Expression> parsed = parse_promql(rule.expression);
+    Result<Expression> parsed = parse_promql(rule.expression, step);
     if (parsed)
-      expression_ = std::move(*parsed);
+      outcome_.expression = std::move(*parsed);
     else
       outcome_.failure = parsed.error().detail;
   }
 
-  void evaluate_at(int64_t time_ms, SeriesStore& store) {
-    if (!outcome_.failure.empty()) return;
-    const Result<Value> result = evaluate(expression_, store, time_ms);
-    if (!result) {
-      outcome_.failure = result.error().detail;
+  // As in Prometheus, an evaluation that fails leaves the alerts as they are.
+  void evaluate_at(int64_t time_ms, bool records_alerts, SeriesStore& store) {
+    if (!outcome_.expression) return;
+    const int64_t query_ms = time_ms - group_.query_offset.to_ms();
+    const Result<Vector> vector = results_of(*outcome_.expression, query_ms, store);
+    if (!vector) {
+      if (outcome_.failure.empty()) outcome_.failure = vector.error().detail;
       return;
     }
-    // A number has no labels.
-    const auto* number = std::get_if<double>(&*result);
-    const Vector vector =
-        number != nullptr ? Vector{Element{{}, *number}} : std::get<Vector>(*result);
+    Scrape scrape(store, recorded_, query_ms);
     if (outcome_.rule.is_alert)
-      follow(vector, time_ms);
+      follow(*vector, time_ms);
     else
-      record(vector, time_ms, store);
+      for (const Element& element : *vector) scrape.add(element.labels, element.value);
+    if (records_alerts) record_alerts(scrape);
+    scrape.finish();
   }
 
-  AlertOutcome take(const SeriesStore& store) && {
-    if (!outcome_.failure.empty()) return std::move(outcome_);
-    const std::vector<std::string> names = metrics_in(expression_);
-    for (const std::string& name : names) {
-      const auto metric = store.metrics().find(name);
-      if (metric == store.metrics().end() || metric->second.series.empty())
-        outcome_.missing.push_back(name);
-    }
-    outcome_.lacks_all_metrics = !names.empty() && outcome_.missing.size() == names.size();
-    return std::move(outcome_);
-  }
+  AlertOutcome take() && { return std::move(outcome_); }
 
  private:
-  Labels with_rule_labels(const Labels& labels, std::string_view name_label) const {
-    Labels all = labels;
-    all.erase(std::string(kNameLabel));
-    for (const auto& [name, value] : outcome_.rule.labels) all[name] = value;
-    all[std::string(name_label)] = outcome_.rule.name;
-    return all;
+  // The results have the labels of the rule.
+  Result<Vector> results_of(const Expression& expression, int64_t time_ms,
+                            const SeriesStore& store) const {
+    TRY_ASSIGN(const Value result, evaluate(expression, store, time_ms));
+    const auto* number = std::get_if<double>(&result);
+    Vector vector = number != nullptr ? Vector{Element{{}, *number}} : std::get<Vector>(result);
+    const Rule& rule = outcome_.rule;
+    for (Element& element : vector) {
+      Labels all = element.labels;
+      set_label(all, kNameLabel, "");
+      for (const auto& [name, text] : rule.labels)
+        set_label(all, name, rule.is_alert ? expand_template(text, element) : text);
+      set_label(all, rule.is_alert ? "alertname" : kNameLabel, rule.name);
+      element.labels = std::move(all);
+    }
+    if (has_equal_labels(vector))
+      return fail(ErrorCode::kInvalidArgument,
+                  "several results have the same labels once those of the rule are set");
+    if (group_.limit > 0 && vector.size() > group_.limit)
+      return fail(
+          ErrorCode::kInvalidArgument,
+          fmt::format("{} results exceed the group's limit of {}", vector.size(), group_.limit));
+    return vector;
   }
 
-  void record(const Vector& vector, int64_t time_ms, SeriesStore& store) {
-    Scrape scrape(store, recorded_, time_ms);
-    for (const Element& element : vector)
-      scrape.add(with_rule_labels(element.labels, kNameLabel), element.value);
-    scrape.finish();
+  void record_alerts(Scrape& scrape) const {
+    for (const auto& [labels, alert] : active_) {
+      const Episode& episode = outcome_.episodes[alert.episode];
+      const int64_t since = episode.pending_ms / 1000;
+      Labels all = labels;
+      set_label(all, kNameLabel, "ALERTS_FOR_STATE");
+      scrape.add(all, static_cast<double>(since));
+      set_label(all, kNameLabel, "ALERTS");
+      set_label(all, "alertstate", episode.fired_ms ? "firing" : "pending");
+      scrape.add(all, 1);
+    }
   }
 
   void follow(const Vector& vector, int64_t time_ms) {
     std::map<Labels, double> holding;
-    for (const Element& element : vector)
-      holding[with_rule_labels(element.labels, "alertname")] = element.value;
+    for (const Element& element : vector) holding[element.labels] = element.value;
     for (const auto& [labels, value] : holding) {
       const auto [place, is_new] = active_.try_emplace(labels);
       if (is_new) {
@@ -108,16 +123,17 @@ class RuleState {
     return !keeps_firing;
   }
 
+  const RuleGroup& group_;
   AlertOutcome outcome_;
-  Expression expression_;
   std::map<Labels, ActiveAlert> active_;
-  std::vector<Labels> recorded_;  // by the last evaluation of a recording rule
+  std::vector<Labels> recorded_;  // by the last evaluation
 };
 
 struct GroupState {
   std::vector<RuleState> rules;
   int64_t interval_ms = 0;
   int64_t next_ms = 0;
+  size_t evaluations = 0;
 };
 
 }  // namespace
@@ -130,22 +146,36 @@ bool AlertOutcome::has_fired() const {
 std::vector<AlertOutcome> evaluate_alerts(const std::vector<RuleGroup>& groups,
                                           const std::vector<int64_t>& times_ms,
                                           SeriesStore& store) {
+  const Duration usual =
+      times_ms.size() > 1 ? milliseconds(times_ms[1] - times_ms[0]) : seconds(60);
   std::vector<GroupState> states;
+  bool records_alerts = false;
   for (const RuleGroup& group : groups) {
     GroupState& state = states.emplace_back();
-    state.interval_ms = group.interval.value_or(Duration{}).to_ms();
-    for (const Rule& rule : group.rules) state.rules.emplace_back(group, rule);
-  }
-  for (const int64_t time_ms : times_ms) {
-    for (GroupState& state : states) {
-      if (time_ms < state.next_ms) continue;
-      state.next_ms = time_ms + state.interval_ms;
-      for (RuleState& rule : state.rules) rule.evaluate_at(time_ms, store);
+    state.interval_ms = group.interval.value_or(usual).to_ms();
+    state.next_ms = times_ms.empty() ? 0 : times_ms.front() + group.query_offset.to_ms();
+    for (const Rule& rule : group.rules) {
+      state.rules.emplace_back(group, rule, usual);
+      records_alerts |= rule.expression.contains("ALERTS");
     }
+  }
+  while (!states.empty() && !times_ms.empty()) {
+    GroupState& state = *std::ranges::min_element(states, {}, &GroupState::next_ms);
+    if (state.next_ms > times_ms.back()) break;
+    for (RuleState& rule : state.rules) rule.evaluate_at(state.next_ms, records_alerts, store);
+    state.next_ms += state.interval_ms;
+    ++state.evaluations;
   }
   std::vector<AlertOutcome> outcomes;
   for (GroupState& state : states)
-    for (RuleState& rule : state.rules) outcomes.push_back(std::move(rule).take(store));
+    for (RuleState& rule : state.rules) {
+      AlertOutcome& outcome = outcomes.emplace_back(std::move(rule).take());
+      if (state.evaluations >= std::min<size_t>(times_ms.size(), 2) || outcome.has_fired())
+        continue;
+      outcome.doubts.emplace_back(
+          "the run is too short for the interval or query_offset of the group");
+    }
+  add_doubts(outcomes, times_ms, store);
   return outcomes;
 }
 

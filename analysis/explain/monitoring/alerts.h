@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/explain/monitoring/promql.h"
 #include "analysis/explain/monitoring/rules.h"
 #include "analysis/explain/monitoring/series.h"
 
@@ -25,16 +26,19 @@ struct Episode {
 struct AlertOutcome {
   std::string group;
   Rule rule;
-  std::string failure;               // why the rule was not evaluated; empty: it was
-  std::vector<std::string> missing;  // metrics of the expression that no node has reported
-  bool lacks_all_metrics = false;    // no other metrics are in the expression
+  std::optional<Expression> expression;  // none: it is invalid
+  std::string failure;  // why the rule could not be evaluated, at least once; empty: it could
+  std::vector<std::string> missing;  // metrics that it needs and that no node has reported
+  std::vector<std::string> doubts;   // why a real cluster may give another answer
+  bool cannot_tell = false;          // the doubts leave no answer
   std::vector<Episode> episodes;
 
   bool has_fired() const;
 };
 
-// Evaluates the groups at these times, which must be sorted, and returns the outcome of each alert.
-// Adds the results of recording rules to the store.
+// `times_ms` are those of the scrapes, at equal distances. Evaluates each group from the first to
+// the last, and returns the outcome of each rule in their order. Adds the results of recording
+// rules to the store, and the series ALERTS if a rule uses it.
 std::vector<AlertOutcome> evaluate_alerts(const std::vector<RuleGroup>& groups,
                                           const std::vector<int64_t>& times_ms, SeriesStore& store);
 

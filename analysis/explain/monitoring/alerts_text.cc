@@ -29,7 +29,7 @@ std::string_view word_for(AlertState state) {
 std::string own_labels(const AlertOutcome& outcome, const Episode& episode) {
   std::string text;
   for (const auto& [name, value] : episode.labels) {
-    const bool is_of_rule = name == "alertname" || outcome.rule.labels.contains(name);
+    const bool is_of_rule = name == "alertname" || label_of(outcome.rule.labels, name) == value;
     if (!is_of_rule && name != "job") text += fmt::format("  {}={}", name, value);
   }
   return text;
@@ -57,9 +57,9 @@ std::string episode_text(const AlertOutcome& outcome, const Episode& episode, in
 std::string rule_text(const AlertOutcome& outcome, int64_t begin_ms) {
   const AlertState state = state_of(outcome);
   std::string text = fmt::format("  {:<8} {}", word_for(state), outcome.rule.name);
-  if (state == AlertState::kUnsupported) return text + ": " + outcome.failure + "\n";
-  if (state == AlertState::kNoData)
-    return text + ": no node reports " + fmt::format("{}", fmt::join(outcome.missing, ", ")) + "\n";
+  const std::string reason = reason_of(outcome);
+  if (state == AlertState::kUnsupported) return text + ": " + reason + "\n";
+  if (state == AlertState::kNoData) return text + ": cannot tell: " + reason + "\n";
   size_t shown = 0;
   size_t hidden = 0;
   for (const Episode& episode : outcome.episodes) {
@@ -70,6 +70,7 @@ std::string rule_text(const AlertOutcome& outcome, int64_t begin_ms) {
       ++hidden;
   }
   if (hidden > 0) text += fmt::format("\n             and {} more", hidden);
+  if (!reason.empty()) text += "\n             note: " + reason;
   return text + "\n";
 }
 
@@ -94,9 +95,15 @@ std::string episode_json(const Episode& episode, int64_t begin_ms) {
 
 AlertState state_of(const AlertOutcome& outcome) {
   if (!outcome.failure.empty()) return AlertState::kUnsupported;
-  if (outcome.lacks_all_metrics) return AlertState::kNoData;
+  if (outcome.cannot_tell) return AlertState::kNoData;
   if (outcome.has_fired()) return AlertState::kFired;
   return outcome.episodes.empty() ? AlertState::kQuiet : AlertState::kPending;
+}
+
+std::string reason_of(const AlertOutcome& outcome) {
+  std::string text = outcome.failure;
+  for (const std::string& doubt : outcome.doubts) text += (text.empty() ? "" : "; ") + doubt;
+  return text;
 }
 
 std::string alerts_text(const std::vector<AlertOutcome>& outcomes, int64_t begin_ms) {
@@ -116,7 +123,7 @@ std::string alerts_json(const std::vector<AlertOutcome>& outcomes, int64_t begin
     std::string group;
     append_json_string(group, outcome.group);
     std::string reason;
-    append_json_string(reason, outcome.failure);
+    append_json_string(reason, reason_of(outcome));
     std::string missing;
     for (const std::string& metric : outcome.missing) {
       missing += missing.empty() ? "" : ",";

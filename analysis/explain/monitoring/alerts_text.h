@@ -14,10 +14,12 @@ enum class AlertState : uint8_t {
   kFired,
   kPending,     // the expression held, but not for long enough
   kQuiet,       // the expression never held
-  kNoData,      // no node has reported any of its metrics
+  kNoData,      // the run cannot tell
   kUnsupported  // the expression cannot be evaluated here
 };
 AlertState state_of(const AlertOutcome& outcome);
+// Returns its failure and its doubts in one line.
+std::string reason_of(const AlertOutcome& outcome);
 
 // Lists the alerts, those that fired first. `begin_ms` is time 0 of the scenario.
 std::string alerts_text(const std::vector<AlertOutcome>& outcomes, int64_t begin_ms);

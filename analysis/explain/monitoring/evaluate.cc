@@ -3,18 +3,29 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <map>
+#include <numbers>
 #include <optional>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "analysis/explain/monitoring/functions.h"
+#include "analysis/explain/monitoring/label_text.h"
 
 namespace faultline::monitoring {
 namespace {
 
 using Kind = Expression::Kind;
+using Type = Expression::Type;
+
+struct Query {
+  const SeriesStore& store;
+  int64_t time_ms = 0;  // within a subquery, expressions are evaluated at other times
+};
+
+Result<Value> value_at(const Expression& expression, const Query& query, int64_t time_ms);
 
 std::unexpected<Error> unfit(std::string what) {
   return fail(ErrorCode::kInvalidArgument, std::move(what));
@@ -36,115 +47,192 @@ Labels group_labels(const Labels& labels, const Grouping& grouping) {
   return kept;
 }
 
-bool matches(const Series& series, const Expression& selector) {
-  return std::ranges::all_of(selector.matchers, [&series](const Matcher& matcher) {
-    const auto label = series.labels.find(matcher.label);
-    return matcher.accepts(label == series.labels.end() ? std::string_view() : label->second);
-  });
-}
-
-// Calls visit(series) for each series that the selector names.
-template <class Visit>
-void select(const Expression& selector, const SeriesStore& store, Visit visit) {
-  const auto visit_metric = [&](const Metric& metric) {
-    for (const size_t index : metric.series)
-      if (matches(store.series()[index], selector)) visit(store.series()[index]);
-  };
-  if (selector.metric.empty()) {
-    for (const auto& [name, metric] : store.metrics()) visit_metric(metric);
-  } else if (const auto found = store.metrics().find(selector.metric);
-             found != store.metrics().end()) {
-    visit_metric(found->second);
-  }
-}
-
 // Returns the samples in (begin, end].
-std::span<const Sample> between(const Series& series, int64_t begin_ms, int64_t end_ms) {
-  const auto after = [&series](int64_t time_ms) {
-    return std::ranges::upper_bound(series.samples, time_ms, {}, &Sample::time_ms);
+std::span<const Sample> between(const Series& series, const Query& query, int64_t begin_ms,
+                                int64_t end_ms) {
+  const auto after = [&](int64_t time_ms) {
+    return std::ranges::upper_bound(series.samples, std::min(time_ms, query.time_ms), {},
+                                    &Sample::time_ms);
   };
   return {after(begin_ms), after(end_ms)};
 }
 
-Vector select_instant(const Expression& selector, const SeriesStore& store, int64_t time_ms) {
+// Applies @ and offset.
+int64_t shifted(const Expression& source, const Query& query, int64_t time_ms) {
+  return (source.is_pinned ? source.pinned_ms.value_or(query.time_ms) : time_ms) -
+         source.offset.to_ms();
+}
+
+double in_seconds(int64_t time_ms) { return static_cast<double>(time_ms) / 1e3; }
+
+Vector select_instant(const Expression& selector, const Query& query, int64_t time_ms,
+                      bool wants_times) {
+  const int64_t end_ms = shifted(selector, query, time_ms);
   Vector vector;
-  select(selector, store, [&](const Series& series) {
-    const std::span<const Sample> samples = between(series, time_ms - kLookbackMs, time_ms);
-    if (!samples.empty() && !samples.back().is_end)
-      vector.push_back({series.labels, samples.back().value});
-  });
+  for (const Series* series : select_series(selector, query.store)) {
+    const std::span<const Sample> samples = between(*series, query, end_ms - kLookbackMs, end_ms);
+    if (samples.empty() || samples.back().is_end) continue;
+    vector.push_back(wants_times
+                         ? Element{without_name(series->labels), in_seconds(samples.back().time_ms)}
+                         : Element{series->labels, samples.back().value});
+  }
   return vector;
 }
 
-Vector call_range_function(const Expression& call, const SeriesStore& store, int64_t time_ms) {
-  const Expression& selector = call.operands[0];
-  const RangeFunction function = find_range_function(call.name);
-  const int64_t end_ms = time_ms - selector.offset.to_ms();
-  const int64_t begin_ms = end_ms - selector.range.to_ms();
-  Vector vector;
-  select(selector, store, [&](const Series& series) {
-    std::vector<Sample> samples;
-    for (const Sample& sample : between(series, begin_ms, end_ms))
-      if (!sample.is_end) samples.push_back(sample);
-    if (samples.empty()) return;
-    const std::optional<double> value = function({samples, begin_ms, end_ms});
-    if (!value) return;
-    const bool keeps_name = call.name == "last_over_time";
-    vector.push_back({keeps_name ? series.labels : without_name(series.labels), *value});
-  });
-  return vector;
+using Ranges = std::map<Labels, std::vector<Sample>>;
+
+Result<Ranges> select_ranges(const Expression& source, const Query& query, int64_t begin_ms,
+                             int64_t end_ms) {
+  Ranges ranges;
+  if (source.kind == Kind::kSelector) {
+    for (const Series* series : select_series(source, query.store)) {
+      std::vector<Sample> samples;
+      for (const Sample& sample : between(*series, query, begin_ms, end_ms))
+        if (!sample.is_end) samples.push_back(sample);
+      if (!samples.empty()) ranges[series->labels] = std::move(samples);
+    }
+    return ranges;
+  }
+  // The steps of a subquery are multiples of their length.
+  const int64_t step_ms = source.step.to_ms();
+  for (int64_t at_ms = begin_ms / step_ms * step_ms; at_ms <= end_ms; at_ms += step_ms) {
+    if (at_ms <= begin_ms) continue;
+    TRY_ASSIGN(const Value value, value_at(source.operands[0], query, at_ms));
+    for (const Element& element : std::get<Vector>(value))
+      ranges[element.labels].push_back({at_ms, element.value});
+  }
+  return ranges;
 }
 
-// As in Prometheus, the result has the labels that the selector names.
-Vector absent(const Expression& operand, const Vector& vector) {
-  if (!vector.empty()) return {};
+// No function or aggregation takes more than one vector or range.
+struct Arguments {
+  std::vector<double> numbers;
+  Vector vector;
+  const Expression* range = nullptr;
+};
+
+Result<Arguments> arguments_of(const Expression& call, const Query& query, int64_t time_ms) {
+  Arguments arguments;
+  for (const Expression& operand : call.operands) {
+    if (operand.type == Type::kRange) arguments.range = &operand;
+    if (operand.type == Type::kRange || operand.type == Type::kText) continue;
+    TRY_ASSIGN(Value value, value_at(operand, query, time_ms));
+    if (operand.type == Type::kNumber)
+      arguments.numbers.push_back(std::get<double>(value));
+    else
+      arguments.vector = std::move(std::get<Vector>(value));
+  }
+  return arguments;
+}
+
+// As in Prometheus, the result has the labels to which the selector gives one value.
+Vector absent(const Expression& operand, bool is_absent) {
+  if (!is_absent) return {};
   Element element{.labels = {}, .value = 1};
-  for (const Matcher& matcher : operand.matchers)
-    if (!matcher.is_negated && matcher.pattern == nullptr && !matcher.value.empty())
-      element.labels[matcher.label] = matcher.value;
+  std::set<std::string> seen;
+  for (const Matcher& matcher : operand.matchers) {
+    const bool is_fixed =
+        !matcher.is_negated && matcher.pattern == nullptr && seen.insert(matcher.label).second;
+    set_label(element.labels, matcher.label, is_fixed ? matcher.value : "");
+  }
   return {element};
 }
 
-Result<Value> call_function(const Expression& call, const SeriesStore& store, int64_t time_ms) {
-  if (call.name == "time") return static_cast<double>(time_ms) / 1e3;
-  if (find_range_function(call.name) != nullptr) return call_range_function(call, store, time_ms);
-  TRY_ASSIGN(Value operand, evaluate(call.operands[0], store, time_ms));
-  double* const number = std::get_if<double>(&operand);
-  if (call.name == "vector") {
-    if (number == nullptr) return unfit("vector() needs a number");
-    return Vector{Element{{}, *number}};
-  }
-  if (number != nullptr) return unfit(fmt::format("{}() needs a vector", call.name));
-  auto& vector = std::get<Vector>(operand);
-  if (call.name == "absent") return absent(call.operands[0], vector);
-  if (call.name == "scalar") return vector.size() == 1 ? vector[0].value : std::nan("");
-  const ValueFunction function = find_value_function(call.name);
-  for (Element& element : vector)
-    element = {without_name(std::move(element.labels)), function(element.value)};
+Result<Value> call_on_range(const std::string& name, const Arguments& arguments, const Query& query,
+                            int64_t time_ms) {
+  const Expression& source = *arguments.range;
+  const int64_t end_ms = shifted(source, query, time_ms);
+  const int64_t begin_ms = end_ms - source.range.to_ms();
+  TRY_ASSIGN(const Ranges ranges, select_ranges(source, query, begin_ms, end_ms));
+  if (name == "absent_over_time") return absent(source, ranges.empty());
+  Vector vector;
+  for (const auto& [labels, samples] : ranges)
+    if (const auto value =
+            range_function(name, {samples, begin_ms, end_ms, time_ms}, arguments.numbers))
+      vector.push_back({name == "last_over_time" ? labels : without_name(labels), *value});
   return vector;
 }
 
-Result<Value> aggregate(const Expression& aggregation, const SeriesStore& store, int64_t time_ms) {
-  TRY_ASSIGN(const Value operand, evaluate(aggregation.operands[0], store, time_ms));
-  const auto* vector = std::get_if<Vector>(&operand);
-  if (vector == nullptr) return unfit(fmt::format("{}() needs a vector", aggregation.name));
-  std::map<Labels, std::vector<double>> groups;
-  for (const Element& element : *vector)
-    groups[group_labels(element.labels, aggregation.grouping)].push_back(element.value);
-  Vector result;
-  for (const auto& [labels, values] : groups) {
-    double sum = 0;
-    for (const double value : values) sum += value;
-    const auto count = static_cast<double>(values.size());
-    const std::string& name = aggregation.name;
-    const double value = name == "sum"     ? sum
-                         : name == "avg"   ? sum / count
-                         : name == "count" ? count
-                         : name == "min"   ? std::ranges::min(values)
-                         : name == "max"   ? std::ranges::max(values)
-                                           : 1;  // group
-    result.push_back({labels, value});
+Vector quantiles_of_histograms(double share, Vector buckets) {
+  std::map<Labels, std::map<double, double>> histograms;
+  for (Element& bucket : buckets) {
+    const std::string text(label_of(bucket.labels, "le"));
+    char* end = nullptr;
+    const double bound = std::strtod(text.c_str(), &end);
+    bucket.labels.erase("le");
+    if (!text.empty() && *end == 0 && !std::isnan(bound))
+      histograms[bucket.labels][bound] += bucket.value;
   }
+  Vector result;
+  for (const auto& [labels, counts] : histograms)
+    result.push_back({without_name(labels), histogram_quantile(share, counts)});
+  return result;
+}
+
+Result<Value> call_function(const Expression& call, const Query& query, int64_t time_ms) {
+  const std::string& name = call.name;
+  if (name == "time") return in_seconds(time_ms);
+  if (name == "pi") return std::numbers::pi;
+  if (name == "timestamp" && call.operands[0].kind == Kind::kSelector)
+    return select_instant(call.operands[0], query, time_ms, true);
+  TRY_ASSIGN(Arguments arguments, arguments_of(call, query, time_ms));
+  if (arguments.range != nullptr) return call_on_range(name, arguments, query, time_ms);
+  Vector& vector = arguments.vector;
+  if (name == "vector") return Vector{Element{{}, arguments.numbers[0]}};
+  if (name == "absent") return absent(call.operands[0], vector.empty());
+  if (name == "scalar") return vector.size() == 1 ? vector[0].value : std::nan("");
+  if (name == "histogram_quantile") return quantiles_of_histograms(arguments.numbers[0], vector);
+  if (name.starts_with("sort")) return vector;  // the result of a rule has no order
+  if (name.starts_with("label_")) {
+    TRY(relabel(call, vector));
+    return vector;
+  }
+  if (call.operands.empty()) vector.push_back({{}, in_seconds(time_ms)});
+  Vector result;
+  for (Element& element : vector) {
+    const std::optional<double> value =
+        name == "timestamp" ? in_seconds(time_ms)
+                            : value_function(name, element.value, arguments.numbers);
+    if (value) result.push_back({without_name(std::move(element.labels)), *value});
+  }
+  return result;
+}
+
+// topk() and bottomk(). Both take NaN last. Prometheus leaves open which of equal values it takes.
+Result<Value> extremes(const Expression& aggregation, double count, Vector vector) {
+  if (!(std::fabs(count) < 9e18)) return unfit(aggregation.name + "() needs a finite count");
+  const double sign = aggregation.name == "topk" ? -1 : 1;
+  std::ranges::sort(vector, {}, [sign](const Element& each) {
+    const bool is_last = std::isnan(each.value);
+    return std::tuple<bool, double, const Labels&>(is_last, is_last ? 0 : sign * each.value,
+                                                   each.labels);
+  });
+  std::map<Labels, double> taken;
+  Vector result;
+  for (const Element& element : vector)
+    if (++taken[group_labels(element.labels, aggregation.grouping)] <= count)
+      result.push_back(element);
+  return result;
+}
+
+Result<Value> aggregate(const Expression& aggregation, const Query& query, int64_t time_ms) {
+  TRY_ASSIGN(Arguments arguments, arguments_of(aggregation, query, time_ms));
+  const std::string& name = aggregation.name;
+  if (name == "topk" || name == "bottomk")
+    return extremes(aggregation, arguments.numbers[0], std::move(arguments.vector));
+  Grouping grouping = aggregation.grouping;
+  if (name == "count_values") {
+    const std::string& label = aggregation.operands[0].name;
+    if (grouping.is_on) grouping.labels.push_back(label);
+    for (Element& element : arguments.vector)
+      element.labels[label] = number_label(element.value, false);
+  }
+  std::map<Labels, std::vector<double>> groups;
+  for (const Element& element : arguments.vector)
+    groups[group_labels(element.labels, grouping)].push_back(element.value);
+  Vector result;
+  for (const auto& [labels, values] : groups)
+    result.push_back({labels, statistic(name, values, arguments.numbers)});
   return result;
 }
 
@@ -157,6 +245,7 @@ std::optional<double> apply(const Expression& both, double left, double right) {
   if (name == "/") return left / right;
   if (name == "%") return std::fmod(left, right);
   if (name == "^") return std::pow(left, right);
+  if (name == "atan2") return std::atan2(left, right);
   const bool holds = name == "=="   ? left == right
                      : name == "!=" ? left != right
                      : name == "<"  ? left < right
@@ -208,71 +297,97 @@ Vector combine_sets(const Expression& both, const Vector& left, const Vector& ri
   return result;
 }
 
+Labels labels_of_match(const Expression& both, Labels own, const Labels& other) {
+  if (!is_comparison(both) || both.returns_bool) set_label(own, kNameLabel, "");
+  if (both.many == Expression::Many::kNeither)
+    std::erase_if(own, [&both](const auto& label) {
+      return (std::ranges::count(both.grouping.labels, label.first) > 0) != both.grouping.is_on;
+    });
+  for (const std::string& name : both.copied)
+    set_label(own, name, std::string(label_of(other, name)));
+  return own;
+}
+
 Result<Value> match_vectors(const Expression& both, const Vector& left, const Vector& right) {
-  std::map<Labels, double> others;
-  for (const Element& element : right)
-    if (!others.emplace(group_labels(element.labels, both.grouping), element.value).second)
-      return unfit(
-          fmt::format("several series on the right of {} have the same labels", both.name));
+  if (left.empty() || right.empty()) return Vector{};
+  const bool is_mirrored = both.many == Expression::Many::kRight;
+  const auto ambiguous = [&both](bool is_left) {
+    return unfit(fmt::format("several series on the {} of {} have the same labels",
+                             is_left ? "left" : "right", both.name));
+  };
+  std::map<Labels, const Element*> others;
+  for (const Element& element : is_mirrored ? left : right)
+    if (!others.emplace(group_labels(element.labels, both.grouping), &element).second)
+      return ambiguous(is_mirrored);
   std::set<Labels> seen;
   Vector result;
-  for (const Element& element : left) {
-    const Labels key = group_labels(element.labels, both.grouping);
-    const auto other = others.find(key);
-    if (other == others.end()) continue;
-    if (!seen.insert(key).second)
-      return unfit(fmt::format("several series on the left of {} have the same labels", both.name));
-    const std::optional<double> value = apply(both, element.value, other->second);
+  for (const Element& element : is_mirrored ? right : left) {
+    const auto found = others.find(group_labels(element.labels, both.grouping));
+    if (found == others.end()) continue;
+    const Element& other = *found->second;
+    const std::optional<double> value = is_mirrored ? apply(both, other.value, element.value)
+                                                    : apply(both, element.value, other.value);
     if (!value) continue;
-    const bool keeps_name = is_comparison(both) && !both.returns_bool && !both.grouping.is_on &&
-                            both.grouping.labels.empty();
-    result.push_back({keeps_name ? element.labels : key, *value});
+    if (both.many == Expression::Many::kNeither && !seen.insert(found->first).second)
+      return ambiguous(true);
+    result.push_back({labels_of_match(both, element.labels, other.labels), *value});
   }
   return result;
 }
 
-Result<Value> combine(const Expression& both, const SeriesStore& store, int64_t time_ms) {
-  TRY_ASSIGN(const Value left, evaluate(both.operands[0], store, time_ms));
-  TRY_ASSIGN(const Value right, evaluate(both.operands[1], store, time_ms));
+Result<Value> combine(const Expression& both, const Query& query, int64_t time_ms) {
+  TRY_ASSIGN(const Value left, value_at(both.operands[0], query, time_ms));
+  TRY_ASSIGN(const Value right, value_at(both.operands[1], query, time_ms));
   const auto* left_number = std::get_if<double>(&left);
   const auto* right_number = std::get_if<double>(&right);
-  const bool is_set = both.name == "and" || both.name == "or" || both.name == "unless";
-  if (is_set && (left_number != nullptr || right_number != nullptr))
-    return unfit(fmt::format("{} needs two vectors", both.name));
-  if (is_set) return combine_sets(both, std::get<Vector>(left), std::get<Vector>(right));
-  if (left_number != nullptr && right_number != nullptr) {
-    if (is_comparison(both) && !both.returns_bool)
-      return unfit("a comparison of two numbers needs \"bool\"");
-    return *apply(both, *left_number, *right_number);
-  }
+  if (both.name == "and" || both.name == "or" || both.name == "unless")
+    return combine_sets(both, std::get<Vector>(left), std::get<Vector>(right));
+  if (left_number != nullptr && right_number != nullptr)
+    return apply(both, *left_number, *right_number).value_or(0);
   if (left_number != nullptr) return with_number(both, std::get<Vector>(right), *left_number, true);
   if (right_number != nullptr)
     return with_number(both, std::get<Vector>(left), *right_number, false);
   return match_vectors(both, std::get<Vector>(left), std::get<Vector>(right));
 }
 
-Result<Value> negate(const Expression& negation, const SeriesStore& store, int64_t time_ms) {
-  TRY_ASSIGN(Value operand, evaluate(negation.operands[0], store, time_ms));
-  if (const auto* number = std::get_if<double>(&operand)) return -*number;
-  for (Element& element : std::get<Vector>(operand))
-    element = {without_name(std::move(element.labels)), -element.value};
-  return operand;
+// The parser permits texts and ranges only as arguments.
+Result<Value> value_at(const Expression& expression, const Query& query, int64_t time_ms) {
+  if (expression.kind == Kind::kNumber) return expression.number;
+  if (expression.kind == Kind::kSelector) return select_instant(expression, query, time_ms, false);
+  if (expression.kind == Kind::kAggregation) return aggregate(expression, query, time_ms);
+  Result<Value> value = expression.kind == Kind::kCall ? call_function(expression, query, time_ms)
+                                                       : combine(expression, query, time_ms);
+  if (value && expression.type == Type::kVector && has_equal_labels(std::get<Vector>(*value)))
+    return unfit(fmt::format("several results of {} have the same labels", expression.name));
+  return value;
 }
 
 }  // namespace
 
-Result<Value> evaluate(const Expression& expression, const SeriesStore& store, int64_t time_ms) {
-  switch (expression.kind) {
-    case Kind::kNumber: return expression.number;
-    case Kind::kSelector:
-      if (expression.range > Duration{}) return unfit("a range needs a function such as rate()");
-      return select_instant(expression, store, time_ms - expression.offset.to_ms());
-    case Kind::kCall: return call_function(expression, store, time_ms);
-    case Kind::kAggregation: return aggregate(expression, store, time_ms);
-    case Kind::kBinary: return combine(expression, store, time_ms);
-    case Kind::kNegation: return negate(expression, store, time_ms);
+std::vector<const Series*> select_series(const Expression& selector, const SeriesStore& store) {
+  std::vector<const Series*> selected;
+  const auto offer = [&](const Series& series) {
+    if (std::ranges::all_of(selector.matchers,
+                            [&](const Matcher& each) { return each.accepts(series.labels); }))
+      selected.push_back(&series);
+  };
+  if (selector.metric.empty()) {
+    for (const Series& series : store.series()) offer(series);
+  } else if (const auto found = store.metrics().find(selector.metric);
+             found != store.metrics().end()) {
+    for (const size_t index : found->second.series) offer(store.series()[index]);
   }
-  return unfit("unknown expression");
+  return selected;
+}
+
+bool has_equal_labels(const Vector& vector) {
+  std::set<std::reference_wrapper<const Labels>, std::less<Labels>> seen;
+  for (const Element& element : vector) seen.insert(element.labels);
+  return seen.size() < vector.size();
+}
+
+Result<Value> evaluate(const Expression& expression, const SeriesStore& store, int64_t time_ms) {
+  return value_at(expression, {store, time_ms}, time_ms);
 }
 
 }  // namespace faultline::monitoring

@@ -20,8 +20,12 @@ using Value = std::variant<double, Vector>;
 // A value older than this is not used, as in Prometheus.
 inline constexpr int64_t kLookbackMs = 300'000;
 
-// Fails with kInvalidArgument if the operands do not fit, for example if two vectors do not match
-// one to one.
+// Returns the series that a selector matches, whenever they had values.
+std::vector<const Series*> select_series(const Expression& selector, const SeriesStore& store);
+bool has_equal_labels(const Vector& vector);
+
+// Samples after `time_ms` do not exist yet. Fails with kInvalidArgument if the operands do not fit,
+// for example if two vectors do not match one to one.
 Result<Value> evaluate(const Expression& expression, const SeriesStore& store, int64_t time_ms);
 
 }  // namespace faultline::monitoring

@@ -5,10 +5,15 @@
 #include "analysis/explain/monitoring/functions.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
+#include <numbers>
 
 namespace faultline::monitoring {
 namespace {
+
+constexpr double kInfinite = std::numeric_limits<double>::infinity();
+constexpr double kNoNumber = std::numeric_limits<double>::quiet_NaN();
 
 enum class Change : uint8_t { kRate, kIncrease, kDelta };
 
@@ -61,75 +66,216 @@ double count_steps(const SampleRange& range, Matches matches) {
   return count;
 }
 
-double sum_of(const SampleRange& range) {
-  double sum = 0;
-  for (const Sample& sample : range.samples) sum += sample.value;
-  return sum;
+// Fits a line by least squares. Returns its slope, or its value some seconds from now.
+std::optional<double> fitted(const SampleRange& range, Parameters ahead) {
+  if (range.samples.size() < 2) return std::nullopt;
+  const auto count = static_cast<double>(range.samples.size());
+  const double base = range.samples[0].value;  // so that a constant has a slope of exactly 0
+  double times = 0;
+  double values = 0;
+  double products = 0;
+  double squares = 0;
+  for (const Sample& sample : range.samples) {
+    const double time = seconds_between(range.now_ms, sample.time_ms);
+    times += time;
+    values += sample.value - base;
+    products += time * (sample.value - base);
+    squares += time * time;
+  }
+  if (!std::isfinite(values)) return kNoNumber;
+  const double slope = (products - times * values / count) / (squares - times * times / count);
+  return ahead.empty() ? slope : base + values / count + slope * (ahead[0] - times / count);
 }
 
-struct NamedRangeFunction {
+std::optional<double> quantile_out_of_range(double share) {
+  if (share >= 0 && share <= 1) return std::nullopt;
+  return share * kInfinite;
+}
+
+double quantile_of(std::vector<double> values, double share) {
+  if (const std::optional<double> result = quantile_out_of_range(share)) return *result;
+  std::ranges::sort(values,
+                    [](double a, double b) { return a < b || (std::isnan(a) && !std::isnan(b)); });
+  const double rank = share * static_cast<double>(values.size() - 1);
+  const auto below = static_cast<size_t>(rank);
+  const double weight = rank - std::floor(rank);
+  return values[below] * (1 - weight) + values[std::min(below + 1, values.size() - 1)] * weight;
+}
+
+double calendar_part(std::string_view name, double time) {
+  namespace chrono = std::chrono;
+  if (!(std::fabs(time) < 9e11)) return kNoNumber;
+  const chrono::sys_seconds at{chrono::seconds(static_cast<int64_t>(time))};
+  const chrono::sys_days day = chrono::floor<chrono::days>(at);
+  const chrono::year_month_day date(day);
+  const auto minute = static_cast<int>((at - day).count() / 60);
+  if (name == "minute") return minute % 60;
+  if (name == "hour") return std::floor(minute / 60.0);
+  if (name == "day_of_week") return chrono::weekday(day).c_encoding();
+  if (name == "day_of_month") return static_cast<unsigned>(date.day());
+  if (name == "month") return static_cast<unsigned>(date.month());
+  if (name == "year") return static_cast<int>(date.year());
+  if (name == "days_in_month")
+    return static_cast<unsigned>((date.year() / date.month() / chrono::last).day());
+  return static_cast<double>((day - chrono::sys_days(date.year() / 1 / 1)).count() + 1);
+}
+
+struct MathFunction {
   std::string_view name;
-  RangeFunction function;
+  double (*compute)(double value);
 };
 
-using Range = const SampleRange&;
-using Number = std::optional<double>;
-
-constexpr NamedRangeFunction kRangeFunctions[] = {
-    {"rate", &extrapolated<Change::kRate>},
-    {"increase", &extrapolated<Change::kIncrease>},
-    {"delta", &extrapolated<Change::kDelta>},
-    {"irate", &latest_change<Change::kRate>},
-    {"idelta", &latest_change<Change::kDelta>},
-    {"changes",
-     [](Range range) -> Number {
-       return count_steps(range, [](double a, double b) { return a != b; });
-     }},
-    {"resets",
-     [](Range range) -> Number {
-       return count_steps(range, [](double a, double b) { return b < a; });
-     }},
-    {"sum_over_time", [](Range range) -> Number { return sum_of(range); }},
-    {"count_over_time",
-     [](Range range) -> Number { return static_cast<double>(range.samples.size()); }},
-    {"avg_over_time",
-     [](Range range) -> Number {
-       return sum_of(range) / static_cast<double>(range.samples.size());
-     }},
-    {"min_over_time",
-     [](Range range) -> Number {
-       return std::ranges::min(range.samples, {}, &Sample::value).value;
-     }},
-    {"max_over_time",
-     [](Range range) -> Number {
-       return std::ranges::max(range.samples, {}, &Sample::value).value;
-     }},
-    {"last_over_time", [](Range range) -> Number { return range.samples.back().value; }},
-    {"present_over_time", [](Range) -> Number { return 1; }},
+constexpr MathFunction kMathFunctions[] = {
+    {"abs", [](double x) { return std::fabs(x); }},
+    {"ceil", [](double x) { return std::ceil(x); }},
+    {"floor", [](double x) { return std::floor(x); }},
+    {"sqrt", [](double x) { return std::sqrt(x); }},
+    {"exp", [](double x) { return std::exp(x); }},
+    {"ln", [](double x) { return std::log(x); }},
+    {"log2", [](double x) { return std::log2(x); }},
+    {"log10", [](double x) { return std::log10(x); }},
+    {"sin", [](double x) { return std::sin(x); }},
+    {"cos", [](double x) { return std::cos(x); }},
+    {"tan", [](double x) { return std::tan(x); }},
+    {"asin", [](double x) { return std::asin(x); }},
+    {"acos", [](double x) { return std::acos(x); }},
+    {"atan", [](double x) { return std::atan(x); }},
+    {"sinh", [](double x) { return std::sinh(x); }},
+    {"cosh", [](double x) { return std::cosh(x); }},
+    {"tanh", [](double x) { return std::tanh(x); }},
+    {"asinh", [](double x) { return std::asinh(x); }},
+    {"acosh", [](double x) { return std::acosh(x); }},
+    {"atanh", [](double x) { return std::atanh(x); }},
+    {"deg", [](double x) { return x * 180 / std::numbers::pi; }},
+    {"rad", [](double x) { return x * std::numbers::pi / 180; }},
+    {"sgn", [](double x) { return x < 0   ? -1
+                                  : x > 0 ? 1
+                                          : x; }},
 };
 
-struct NamedValueFunction {
-  std::string_view name;
-  ValueFunction function;
-};
+const MathFunction* find_math(std::string_view name) {
+  const auto found = std::ranges::find(kMathFunctions, name, &MathFunction::name);
+  return found == std::end(kMathFunctions) ? nullptr : found;
+}
 
-constexpr NamedValueFunction kValueFunctions[] = {
-    {"abs", [](double value) { return std::fabs(value); }},
-    {"ceil", [](double value) { return std::ceil(value); }},
-    {"floor", [](double value) { return std::floor(value); }},
-    {"sqrt", [](double value) { return std::sqrt(value); }},
-};
+bool is_among(std::string_view name, std::initializer_list<std::string_view> names) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+// Returns "sum" for "sum_over_time", and an empty text for other functions.
+std::string_view statistic_in(std::string_view name) {
+  constexpr std::string_view kEnd = "_over_time";
+  return name.substr(0, name.ends_with(kEnd) ? name.size() - kEnd.size() : 0);
+}
 
 }  // namespace
 
-RangeFunction find_range_function(std::string_view name) {
-  const auto found = std::ranges::find(kRangeFunctions, name, &NamedRangeFunction::name);
-  return found == std::end(kRangeFunctions) ? nullptr : found->function;
+bool is_calendar_function(std::string_view name) {
+  return is_among(name, {"minute", "hour", "day_of_week", "day_of_month", "day_of_year",
+                         "days_in_month", "month", "year"});
 }
 
-ValueFunction find_value_function(std::string_view name) {
-  const auto found = std::ranges::find(kValueFunctions, name, &NamedValueFunction::name);
-  return found == std::end(kValueFunctions) ? nullptr : found->function;
+std::optional<Signature> function_signature(std::string_view name) {
+  if (is_among(name,
+               {"rate", "increase", "delta", "irate", "idelta", "changes", "resets", "deriv"}) ||
+      is_among(statistic_in(name), {"sum", "avg", "min", "max", "count", "stddev", "stdvar", "last",
+                                    "present", "absent"}))
+    return Signature{"r"};
+  if (find_math(name) != nullptr || is_among(name, {"absent", "sort", "sort_desc", "timestamp"}))
+    return Signature{"v"};
+  if (is_calendar_function(name)) return Signature{"v", Signature::kOptional};
+  if (name == "time" || name == "pi") return Signature{.types = "", .returns_number = true};
+  if (name == "scalar") return Signature{.types = "v", .returns_number = true};
+  if (name == "vector") return Signature{"n"};
+  if (name == "round") return Signature{"vn", Signature::kOptional};
+  if (name == "clamp") return Signature{"vnn"};
+  if (name == "clamp_min" || name == "clamp_max") return Signature{"vn"};
+  if (name == "predict_linear") return Signature{"rn"};
+  if (name == "quantile_over_time") return Signature{"nr"};
+  if (name == "histogram_quantile") return Signature{"nv"};
+  if (name == "label_replace") return Signature{"vtttt"};
+  if (name == "label_join") return Signature{"vttt", Signature::kRepeated};
+  return std::nullopt;
+}
+
+std::optional<Signature> aggregation_signature(std::string_view name) {
+  if (is_among(name, {"sum", "avg", "min", "max", "count", "group", "stddev", "stdvar"}))
+    return Signature{"v"};
+  if (is_among(name, {"topk", "bottomk", "quantile"})) return Signature{"nv"};
+  if (name == "count_values") return Signature{"tv"};
+  return std::nullopt;
+}
+
+std::optional<double> range_function(std::string_view name, const SampleRange& range,
+                                     Parameters parameters) {
+  if (name == "rate") return extrapolated<Change::kRate>(range);
+  if (name == "increase") return extrapolated<Change::kIncrease>(range);
+  if (name == "delta") return extrapolated<Change::kDelta>(range);
+  if (name == "irate") return latest_change<Change::kRate>(range);
+  if (name == "idelta") return latest_change<Change::kDelta>(range);
+  if (name == "deriv" || name == "predict_linear") return fitted(range, parameters);
+  if (name == "resets") return count_steps(range, [](double a, double b) { return b < a; });
+  if (name == "changes")
+    return count_steps(
+        range, [](double a, double b) { return a != b && !(std::isnan(a) && std::isnan(b)); });
+  std::vector<double> values;
+  for (const Sample& sample : range.samples) values.push_back(sample.value);
+  return statistic(statistic_in(name), std::move(values), parameters);
+}
+
+std::optional<double> value_function(std::string_view name, double value, Parameters parameters) {
+  if (const MathFunction* function = find_math(name)) return function->compute(value);
+  if (is_calendar_function(name)) return calendar_part(name, value);
+  if (name == "round") {
+    const double scale = parameters.empty() ? 1 : 1 / parameters[0];
+    return std::floor(value * scale + 0.5) / scale;
+  }
+  const double low = name == "clamp_max" ? -kInfinite : parameters.front();
+  const double high = name == "clamp_min" ? kInfinite : parameters.back();
+  if (high < low) return std::nullopt;
+  return std::isnan(low) || std::isnan(high) ? kNoNumber : std::clamp(value, low, high);
+}
+
+double statistic(std::string_view name, std::vector<double> values, Parameters parameters) {
+  const auto count = static_cast<double>(values.size());
+  if (name == "group" || name == "present") return 1;
+  if (name == "count" || name == "count_values") return count;
+  if (name == "last") return values.back();
+  if (name == "quantile") return quantile_of(std::move(values), parameters[0]);
+  if (name == "min" || name == "max") {
+    double best = kNoNumber;
+    for (const double value : values)
+      if (std::isnan(best) || (name == "min" ? value < best : value > best)) best = value;
+    return best;
+  }
+  double sum = 0;
+  for (const double value : values) sum += value;
+  if (name == "sum") return sum;
+  // Rounding must not make equal values differ from their mean.
+  const bool is_constant = std::ranges::count(values, values[0]) == std::ssize(values);
+  const double mean = is_constant ? values[0] : sum / count;
+  if (name == "avg") return mean;
+  double squares = 0;
+  for (const double value : values) squares += (value - mean) * (value - mean);
+  return name == "stdvar" ? squares / count : std::sqrt(squares / count);
+}
+
+double histogram_quantile(double share, const std::map<double, double>& buckets) {
+  if (const std::optional<double> result = quantile_out_of_range(share)) return *result;
+  double total = 0;
+  for (const auto& [bound, count] : buckets) total = std::max(total, count);
+  if (buckets.size() < 2 || !buckets.contains(kInfinite) || total == 0) return kNoNumber;
+  const double rank = share * total;
+  double from = 0;
+  double below = 0;
+  for (const auto& [bound, count] : buckets) {
+    if (bound == kInfinite) break;
+    if (count >= rank && bound <= 0 && bound == buckets.begin()->first) return bound;
+    if (count >= rank) return from + (bound - from) * ((rank - below) / (count - below));
+    from = bound;
+    below = std::max(below, count);
+  }
+  return from;
 }
 
 }  // namespace faultline::monitoring

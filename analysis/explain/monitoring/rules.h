@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reads files with alerting and recording rules, in Prometheus' format or as PrometheusRule objects
-// of Kubernetes.
+// Reads files with alerting and recording rules, in Prometheus' format or in the PrometheusRule and
+// ConfigMap objects of Kubernetes.
 #pragma once
 
 #include <optional>
@@ -27,11 +27,16 @@ struct Rule {
 struct RuleGroup {
   std::string name;
   std::optional<Duration> interval;  // none: at each scrape
+  Duration query_offset;             // how far in the past the expressions are evaluated
+  size_t limit = 0;                  // a rule with more results fails; 0: no limit
   std::vector<Rule> rules;
 };
 
 // Parses a duration such as 5m or 1h30m.
 std::optional<Duration> parse_duration(std::string_view text);
+
+// Returns whether the text has the keys of a rule outside of comments. It may be invalid.
+bool mentions_rules(std::string_view text);
 
 // Fails with kInvalidArgument, and "line N: ..." as the detail.
 Result<std::vector<RuleGroup>> read_rules(std::string_view text);

@@ -16,9 +16,13 @@ namespace {
 struct Target {
   NodeId node;
   Labels labels;
-  std::vector<Labels> found;  // by the last scrape
-  std::vector<Labels> up;     // the series `up` of this target
 };
+
+// The metrics of server::write_cluster_metrics().
+bool is_of_exporter(std::string_view name) {
+  return name.starts_with("kafka_broker") || name.starts_with("kafka_topic_") ||
+         name.starts_with("kafka_consumergroup_");
+}
 
 class ScrapeSink final : public server::MetricSink {
  public:
@@ -32,6 +36,7 @@ class ScrapeSink final : public server::MetricSink {
   void add(std::initializer_list<server::MetricLabel> labels, double value) override {
     Labels all = target_;
     all[std::string(kNameLabel)] = name_;
+    if (is_of_exporter(name_)) all["instance"] = "kafka-exporter";
     for (const server::MetricLabel& label : labels)
       all[std::string(label.name)] = std::string(label.value);
     scrape_.add(std::move(all), value);
@@ -45,23 +50,19 @@ class ScrapeSink final : public server::MetricSink {
 };
 
 void scrape_target(const scenarios::Session& session, const scenarios::PartitionEnds& ends,
-                   int64_t time_ms, Target& target, SeriesStore& store) {
-  Scrape scrape(store, target.found, time_ms);
+                   const Target& target, Scrape& scrape, SeriesStore& store) {
   ScrapeSink sink(store, scrape, target.labels);
   const bool is_up = session.write_metrics(target.node, ends, sink);
-  scrape.finish();
-  Scrape up(store, target.up, time_ms);
   Labels labels = target.labels;
   labels[std::string(kNameLabel)] = "up";
-  up.add(std::move(labels), is_up ? 1 : 0);
-  up.finish();
+  scrape.add(std::move(labels), is_up ? 1 : 0);
 }
 
 std::vector<Target> targets_of(const scenarios::Scenario& scenario, const Labels& labels) {
   std::vector<Target> targets;
   const std::map<std::string, NodeId> nodes = scenarios::number_nodes(scenario);
   for (const scenarios::Broker& node : scenario.cluster.nodes()) {
-    Target& target = targets.emplace_back(Target{nodes.at(node.id), labels, {}, {}});
+    Target& target = targets.emplace_back(Target{nodes.at(node.id), labels});
     target.labels.try_emplace("job", "kafka");
     target.labels["instance"] = node.id;
   }
@@ -74,6 +75,7 @@ ScrapedRun scrape_run(const scenarios::Scenario& scenario, const scenarios::RunO
                       const ScrapeOptions& options) {
   ScrapedRun scraped;
   scraped.store.describe("up", server::MetricType::kGauge, "1 if the node answered the scrape.");
+  std::vector<Labels> found;
   scenarios::Session session(scenario, run);
   const scenarios::Scenario& played = session.played();
   std::vector<Target> targets = targets_of(played, options.labels);
@@ -89,7 +91,10 @@ ScrapedRun scrape_run(const scenarios::Scenario& scenario, const scenarios::RunO
     session.look_every(options.interval, [&] {
       const int64_t now_ms = wall_ms(session.now());
       const scenarios::PartitionEnds ends = session.ends();
-      for (Target& target : targets) scrape_target(session, ends, now_ms, target, scraped.store);
+      Scrape scrape(scraped.store, found, now_ms);
+      for (const Target& target : targets)
+        scrape_target(session, ends, target, scrape, scraped.store);
+      scrape.finish();
       scraped.times_ms.push_back(now_ms);
     });
   scraped.result = session.finish();

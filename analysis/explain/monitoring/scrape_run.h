@@ -22,7 +22,8 @@ struct ScrapedRun {
   scenarios::RunResult result;
 };
 
-// Each node has the labels `instance` (its name in the scenario) and `job` ("kafka").
+// Each node has the labels `instance` (its name in the scenario) and `job` ("kafka"). The metrics
+// of kafka_exporter have the instance "kafka-exporter", whichever node reports them.
 ScrapedRun scrape_run(const scenarios::Scenario& scenario, const scenarios::RunOptions& run,
                       const ScrapeOptions& options);
 

@@ -18,6 +18,12 @@ namespace faultline::monitoring {
 using Labels = std::map<std::string, std::string, std::less<>>;
 inline constexpr std::string_view kNameLabel = "__name__";
 
+// A label with an empty value is the same as none.
+std::string_view label_of(const Labels& labels, std::string_view name);
+void set_label(Labels& labels, std::string_view name, std::string value);
+// Adds labels written as NAME=VALUE. Returns false if one is not.
+bool read_labels(const std::vector<std::string>& texts, Labels& labels);
+
 struct Sample {
   int64_t time_ms = 0;
   double value = 0;
@@ -40,7 +46,7 @@ class SeriesStore {
   static constexpr size_t kSamplesMax = 20'000'000;  // about half a gigabyte
 
   void describe(std::string_view name, server::MetricType type, std::string_view help);
-  // Adds a value. The times of a series must increase. Does nothing if the store is full.
+  // Adds a value, unless the store is full or the series has one for this or a later time.
   void add(const Labels& labels, Sample sample);
   bool is_full() const { return sample_count_ >= kSamplesMax; }
 
@@ -55,8 +61,8 @@ class SeriesStore {
   size_t sample_count_ = 0;
 };
 
-// One scrape of a target, or one result of a recording rule. Series that the previous scrape of the
-// same target found, and this one does not, end.
+// One scrape of all nodes, or one result of a rule. Series that the previous one found, and this
+// one does not, end.
 class Scrape {
  public:
   // `found` holds the series that the previous scrape found. finish() replaces them.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <string>
 
+#include "broker/log/log_directories.h"
 #include "broker/server/cluster_node.h"
 #include "broker/server/metrics/broker_metrics.h"
 #include "broker/server/metrics/request_times.h"
@@ -243,8 +244,11 @@ void write_node_metrics(const BrokerContext& broker, const ConnectionCounts& con
   if (!broker.config.is_broker()) return;
   sink.add_one("kafka_server_kafkaserver_brokerstate", kGauge, "3: running, 7: shutting down.",
                broker.is_stopping ? 7 : 3);
+  const int64_t offline =
+      std::ranges::count(broker.logs.all(), false, &log::LogDirectory::is_online);
   sink.add_one("kafka_log_logmanager_offlinelogdirectorycount", kGauge,
-               "Log directories that have failed.", as_value(broker.health.has_failed()));
+               "Log directories that have failed.",
+               as_value(std::max<int64_t>(offline, broker.health.has_failed())));
   sink.begin("kafka_server_socket_server_metrics_connection_count", kGauge,
              "Connections of clients.");
   for (const auto& [listener, count] : connections)

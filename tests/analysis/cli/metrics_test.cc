@@ -41,7 +41,7 @@ TEST(MetricsVerb, rejects_what_it_cannot_use) {
   const std::string rules = scratch.write("rules.yaml", "groups:\n- rules:\n  - alert: A\n");
   const std::string other = scratch.write("other.yaml", R"(groups:
 - rules:
-  - {alert: A, expr: 'topk(1, up)'}
+  - {alert: A, expr: 'limitk(1, up)'}
 )");
   EXPECT_EQ(faultline({"metrics", scenario}).exit, Exit::kBadUsage);
   const Captured incomplete = faultline({"metrics", scenario, "--alerts", rules});
@@ -53,7 +53,7 @@ TEST(MetricsVerb, rejects_what_it_cannot_use) {
       << "the file has other content";
   const Captured unknown = faultline({"metrics", scenario, "--alerts", other});
   EXPECT_EQ(unknown.exit, Exit::kUnknown);
-  EXPECT_NE(unknown.out.find("unknown  A: topk() is not supported"), std::string::npos);
+  EXPECT_NE(unknown.out.find("unknown  A: limitk() is not supported"), std::string::npos);
 }
 
 }  // namespace

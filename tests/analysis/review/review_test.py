@@ -53,6 +53,28 @@ class Review(unittest.TestCase):
             for name in ("markdown", "page"):
                 self.assertNotIn("<b>", (folder / name).read_text())
 
+    def test_each_weakness_names_the_alerts_of_its_cluster(self):
+        offline = "max(kafka_controller_kafkacontroller_offlinepartitionscount{env='prod'}) > 0"
+        quiet = {"alert": "Quiet", "expr": "up > 1"}
+        rules = [{"alert": "<b>Down", "expr": "up == 0", "for": "30s"}, {"alert": "Slow", "expr": offline, "for": "5m"},
+                 {"alert": "Heap", "expr": "jvm_memory_used_bytes > 1"}, {"alert": "Always", "expr": "kafka_brokers < 9", "for": "30s"}, quiet]
+        with tempfile.TemporaryDirectory() as scratch:
+            folder = pathlib.Path(scratch)
+            for name, own in (("a", rules), ("b", [quiet]), ("c", [{**quiet, "forr": "1m"}])):
+                shutil.copytree(DEPLOYMENTS / "helm-provisioning", folder / name)
+                (folder / name / "rules.yaml").write_text(json.dumps({"groups": [{"name": "kafka", "rules": own}]}), encoding="utf-16")
+            code, result = faultline("review", ".", "--label", "env=prod", "--page", "page", cwd=folder)
+            page = (folder / "page").read_text()
+        self.assertEqual((code, result["skipped"]), (1, ["c/rules.yaml"]), result)
+        self.assertEqual([[(each["name"], each["state"], each["after_ms"]) for each in finding["alerts"]] for finding in result["findings"]], [
+            [("<b>Down", "fired", 30_000), ("Slow", "pending", None), ("Always", "cannot tell", None), ("Heap", "cannot tell", None),
+             ("Quiet", "quiet", None)],
+            [("Quiet", "quiet", None)],
+            [("c/rules.yaml", "cannot tell", None)]])
+        self.assertIn("&lt;b&gt;Down fires after 30 s; Slow holds for ", page)
+        self.assertEqual(page.count("none fires"), 1)
+        self.assertIn("forr", str(result["untested"]))
+
     def test_a_single_broker_needs_fewer_copies_of_offsets(self):
         text = "services: {k: {image: apache/kafka, environment: [KAFKA_NODE_ID=1, KAFKA_SSL_KEY_PASSWORD=hunter2]}}"
         code, result = faultline("review", "-", "--accept", "storage", input=text)

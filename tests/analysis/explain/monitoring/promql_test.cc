@@ -97,11 +97,18 @@ TEST(Promql, absent_has_the_labels_of_the_selector) {
 }
 
 TEST(Promql, names_what_it_does_not_support) {
-  EXPECT_EQ(value_of("topk(3, up)"), "topk() is not supported");
-  EXPECT_EQ(value_of("histogram_quantile(0.9, up)"), "histogram_quantile() is not supported");
-  EXPECT_EQ(value_of("up * on(job) group_left up"), "group_left is not supported");
-  EXPECT_EQ(value_of("max_over_time(lag[5m:1m])"), "a subquery is not supported");
-  EXPECT_EQ(value_of("up @ 5"), "the modifier @ is not supported");
+  EXPECT_EQ(value_of("limitk(3, up)"), "limitk() is not supported");
+  EXPECT_EQ(value_of("max_over_time(lag[1y:1ms])"),
+            "a subquery of more than 200000 steps is not supported");
+}
+
+// The comparison with promtool lacks these: its clock differs, and it has version 2.
+TEST(Promql, knows_times_and_durations) {
+  EXPECT_EQ(value_of("sum(lag @ 30)"), "{}=4");
+  EXPECT_EQ(value_of("sum(lag @ 30 offset -15s)"), "{}=6");
+  EXPECT_EQ(value_of("min_over_time((lag @ end())[1m:15s])"), "{topic=x}=8");
+  EXPECT_EQ(value_of("count_over_time(lag[30:15])"), "{topic=x}=2");
+  EXPECT_EQ(value_of("minute() + 1m30s"), "{}=91");
 }
 
 TEST(Promql, rejects_mistakes) {

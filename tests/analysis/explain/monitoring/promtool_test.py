@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Goal: alerts fire in `faultline metrics` exactly when they fire in Prometheus. Method: `promtool test rules` evaluates the same
-rules over the same scrapes of a run with an outage."""
+rules over the same scrapes of a run with an outage. The rules are written by hand or drawn from a seed; PROMQL_SEED selects another."""
 import json
+import math
 import os
 import pathlib
+import random
 import re
 import shutil
 import subprocess
@@ -12,10 +14,12 @@ import tempfile
 import unittest
 
 import yaml
+from random_promql import INPUTS, MISTAKES, Expressions
 
 FAULTLINE, PROMTOOL = os.environ["FAULTLINE"], shutil.which("promtool")
 DEPLOY = pathlib.Path(__file__).resolve().parents[4] / "deploy"
 STEP = 15
+SEED = int(os.environ.get("PROMQL_SEED", "1"))
 
 SCENARIO = {
     "version": 1, "name": "outage",
@@ -50,19 +54,40 @@ def own_rules():
     rules = [{"alert": f"Expression{i}", "expr": text} for i, text in enumerate(EXPRESSIONS)]
     rules.append({"record": "isr:missing", "expr": "kafka_topic_partition_replicas - kafka_topic_partition_in_sync_replica"})
     rules.append({"alert": "Recorded", "expr": "sum(isr:missing) > 0", "for": "30s", "keep_firing_for": "30s", "labels": {"a": "b"}})
+    draw = random.Random(SEED)
+    templates = ["{{ $labels.instance }}", "a {{- .Labels.job -}} b{{ $labels.none }}", '{{ index $labels "instance" }}', "{{ $value }}", ""]
+    for i in range(20):
+        rules.append({"alert": f"Drawn{i}", "for": draw.choice(["0m", "15s", "20s", "1m"]), "keep_firing_for": draw.choice(["0s", "20s", "45s"]),
+                      "expr": draw.choice(["up == 0", "changes(up[50s]) * 1234567 > 0", "sum(up) / 7 < 0.4", "topk(1, kafka_brokers) < 3"]),
+                      "labels": {draw.choice(["job", "own"]): templates[i % len(templates)]}})
+    rules.append({"alert": "Derived", "expr": "count by (alertstate) (ALERTS{alertname=~'Drawn.*'}) > 2"})
     return {"groups": [{"name": "own", "rules": rules}]}
 
 
-def series_of(text, begin, count):
-    """Returns the series of an OpenMetrics text as promtool expects them: one value for each scrape."""
+def samples_of(text):
+    """Returns the values of an OpenMetrics text by series and second."""
     series = {}
     for line in text.splitlines():
         if not line.startswith("#"):
-            name, value, time = re.fullmatch(r"(\S+(?:\{.*\})?) (\S+) (\S+)", line).groups()
-            series.setdefault(name, {})[round((float(time) - begin) / STEP)] = value
-    for name, values in series.items():
-        steps = [values.get(i) or ("stale" if i - 1 in values else "_") for i in range(count)]
-        yield {"series": name, "values": " ".join(steps)}
+            name, value, time = line.rsplit(" ", 2)
+            series.setdefault(name, {})[round(float(time))] = value.replace("-nan", "nan")
+    return series
+
+
+def series_of(samples, times, used):
+    """Returns the series that the text `used` names, as promtool expects them: one value for each time."""
+    for name, values in samples.items():
+        if re.search(rf"\b{name.split('{')[0]}\b", used):
+            yield {"series": name, "values": " ".join(values.get(time) or ("stale" if time - STEP in values else "_") for time in times)}
+
+
+def labels_in(text):
+    return tuple(sorted(pair for pair in re.findall(r'(\w+)="([^"]*)"', text) if pair[0] != "__name__"))
+
+
+def are_close(ours, theirs):
+    return ours.keys() == theirs.keys() and all(
+        math.isclose(value, theirs[key], rel_tol=1e-9, abs_tol=1e-9) or (math.isnan(value) and math.isnan(theirs[key])) for key, value in ours.items())
 
 
 def firing_at(alerts, time_ms):
@@ -97,16 +122,60 @@ class Promtool(unittest.TestCase):
         (self.folder / "rules.yaml").write_text(yaml.safe_dump(rules))
         told = json.loads(self.run_program(FAULTLINE, "metrics", self.scenario, "--every", f"{STEP}s", "--json",
                                            "--alerts", self.folder / "rules.yaml", "--out", self.folder / "run.om"))
-        text = (self.folder / "run.om").read_text()
-        begin = float(re.search(r"^up\S* \S+ (\S+)$", text, re.MULTILINE).group(1))
+        samples = {name: values for name, values in samples_of((self.folder / "run.om").read_text()).items()
+                   if not name.startswith(("ALERTS", "isr:"))}  # promtool computes these itself
+        times = list(next(iter(samples.values())))
         count = told["scrapes"]
         fired = [alert["name"] for alert in told["alerts"] if alert["state"] == "fired"]
         self.assertGreaterEqual(len(fired), len(EXPRESSIONS), fired)
         expected = [each for i in range(count) for each in firing_at(told["alerts"], i * STEP * 1000)]
-        (self.folder / "test.yaml").write_text(yaml.safe_dump({
+        (self.folder / "test.yaml").write_text(json.dumps({
             "rule_files": ["rules.yaml"], "evaluation_interval": f"{STEP}s",
-            "tests": [{"interval": f"{STEP}s", "input_series": list(series_of(text, begin, count)), "alert_rule_test": expected}]}))
+            "tests": [{"interval": f"{STEP}s", "input_series": list(series_of(samples, times, str(rules))), "alert_rule_test": expected}]}))
         self.run_program(PROMTOOL, "test", "rules", self.folder / "test.yaml")
+
+    def ask_promtool(self, series, queries):
+        """Returns the result of each expression at its second, or None for an error. Promtool prints them because none is expected."""
+        tests = [{"expr": f"{text} # {i}", "eval_time": f"{time}s"} for i, (text, time) in enumerate(queries)]
+        (self.folder / "test.yaml").write_text(json.dumps({
+            "evaluation_interval": f"{STEP}s",
+            "tests": [{"interval": "1s", "input_series": series, "promql_expr_test": [*tests, {"expr": "none", "eval_time": "10m"}]}]}))
+        done = subprocess.run([PROMTOOL, "test", "rules", self.folder / "test.yaml"], check=False, capture_output=True, text=True, timeout=300)
+        answers = re.findall(r'# (\d+)", time: \w+,(?: err: .*|\s+exp: .*\s+got: (.*))', done.stdout + done.stderr)
+        self.assertTrue(answers, done.stderr[-3000:])
+        results = [{} for _ in queries]
+        for i, got in answers:
+            results[int(i)] = {labels_in(labels): float(value) for labels, value in re.findall(r"(\{.*?\}) ([^ ,]+)", got)} if got else None
+        return dict(zip(queries, results, strict=True))
+
+    def test_drawn_expressions_have_the_values_that_prometheus_computes(self):
+        draw = Expressions(SEED)
+        texts = [draw.vector(1 + i % 3) for i in range(300)] + MISTAKES
+        rules = INPUTS + [{"record": f"drawn{i}", "expr": text} for i, text in enumerate(texts)]
+        (self.folder / "rules.yaml").write_text(json.dumps({"groups": [{"name": "drawn", "rules": rules}]}))
+        self.scenario.write_text(json.dumps({**SCENARIO, "clients": [], "until": {"time": "140s", "settle": "1s"},
+                                             "faults": {"timeline": [{"at": "40s", "kind": "kill", "node": "b1", "restart_after": "50s"}]}}))
+        done = subprocess.run([FAULTLINE, "metrics", self.scenario, "--alerts", self.folder / "rules.yaml", "--json", "--out", self.folder / "run.om"],
+                              check=False, capture_output=True, text=True, timeout=300)
+        self.assertEqual(done.returncode, 2, done.stderr)
+        failed = {each["name"]: each["reason"] for each in json.loads(done.stdout)["alerts"]}
+        samples = samples_of((self.folder / "run.om").read_text())
+        times = list(next(iter(samples.values())))
+        zero = times[0] - times[0] % 60 - 60  # promtool's clock begins at 0; the steps of subqueries must stay where they are
+        theirs = self.ask_promtool(list(series_of(samples, range(zero, times[-1] + 1), " ".join(texts))),
+                                   [(text, time - zero) for text in texts for time in times])
+        ours = {}
+        for name, values in samples.items():
+            for time, value in values.items():
+                ours.setdefault((name.split("{")[0], time), {})[labels_in(name)] = float(value)
+        differences = []
+        for i, text in enumerate(texts):
+            pairs = [(ours.get((f"drawn{i}", time), {}), theirs[text, time - zero]) for time in times]
+            wrong = [(own, other) for own, other in pairs if not are_close(own, other or {})]
+            if wrong or (f"drawn{i}" in failed) != any(other is None for _, other in pairs):
+                differences.append(f"{text}: {failed.get(f'drawn{i}', 'evaluated')}, {wrong[:1]}")
+        self.assertFalse(differences, "\n".join([f"seed {SEED}", *sorted(differences, key=len)[:10]]))
+        self.assertGreater(sum(map(bool, theirs.values())), len(theirs) / 2, "most results must have values")
 
     def test_the_file_can_be_imported(self):
         self.run_program(FAULTLINE, "metrics", self.scenario, "--out", self.folder / "run.om")

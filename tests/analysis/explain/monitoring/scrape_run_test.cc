@@ -105,6 +105,30 @@ TEST_F(Scrapes, report_each_partition_and_group_once) {
   }
 }
 
+TEST_F(Scrapes, have_one_instance_for_kafka_exporter) {
+  for (const std::string name :
+       {"kafka_topic_partition_current_offset{", "kafka_consumergroup_lag{consumergroup='stock',"})
+    EXPECT_EQ(
+        value_at("count(last_over_time(" + name + "topic='orders',instance='kafka-exporter'}[2m]))",
+                 after(85)),
+        6);
+}
+
+TEST_F(Scrapes, show_a_dead_disk_of_a_living_broker) {
+  const scenarios::ParseOutcome parsed =
+      scenarios::parse_scenario(R"({ "version": 1, "name": "disk",
+    "cluster": { "brokers": ["b1"], "disk": { "count": 2 } }, "topics": { "orders": { "partitions": 4 } },
+    "clients": [ { "id": "shop", "type": "producer", "topic": "orders", "rate": "10/s", "keys": { "distribution": "uniform", "count": 100 } } ],
+    "faults": { "timeline": [ { "at": "6s", "kind": "disk_death", "node": "b1", "restart_after": "20s" } ] },
+    "until": { "time": "30s", "settle": "1s" } })",
+                                "disk.json");
+  ASSERT_TRUE(parsed.ok()) << parsed.to_string();
+  const ScrapedRun scraped = scrape_run(parsed.scenario, {}, {seconds(5), {}});
+  const Expression gauge = *parse_promql("scalar(kafka_log_logmanager_offlinelogdirectorycount)");
+  EXPECT_EQ(std::get<double>(*evaluate(gauge, scraped.store, scraped.begin_ms + 5'000)), 0);
+  EXPECT_EQ(std::get<double>(*evaluate(gauge, scraped.store, scraped.begin_ms + 20'000)), 1);
+}
+
 TEST_F(Scrapes, count_the_traffic) {
   const std::string records =
       "sum(kafka_server_brokertopicmetrics_messagesin_total{topic='orders'})";

@@ -110,12 +110,32 @@ TEST(Rules, have_the_same_content_in_a_file_and_in_an_object_of_kubernetes) {
   }
 }
 
+TEST(Rules, are_found_among_other_objects) {
+  const std::string rules = "{groups: [{rules: [{alert: A, expr: x, for: 0m}]}]}";
+  const std::string object = "{kind: PrometheusRule, spec: " + rules + "}";
+  for (const std::string& text :
+       {"\xEF\xBB\xBF\r\n\r\n\r\n" + rules, "kind: List\n\nitems:\n- " + object,
+        "kind: Namespace\n\n---\n" + object,
+        "kind: ConfigMap\ndata:\n  rules.yml: |\n    " + rules}) {
+    const Result<std::vector<RuleGroup>> groups = read_rules(text);
+    ASSERT_TRUE(groups) << groups.error().detail;
+    EXPECT_EQ(groups->at(0).rules.at(0).line, 4) << text;
+    EXPECT_TRUE(mentions_rules(text));
+  }
+  EXPECT_FALSE(mentions_rules("# " + rules));
+  for (const char* text :
+       {"kind: Namespace", "groups: [{rulez: []}]", "groups: [{rules: {alert: A}}]", "groups: a"})
+    EXPECT_FALSE(read_rules(text)) << text;
+}
+
 TEST(Rules, that_are_incomplete_are_rejected) {
   const auto refusal = [](std::string_view rule) {
     const auto groups = read_rules("groups:\n- rules:\n  - " + std::string(rule));
     return groups ? std::string() : groups.error().detail;
   };
   EXPECT_EQ(refusal("expr: x"), "line 3: a rule needs \"alert\" or \"record\"");
+  EXPECT_EQ(refusal("{alert: A, expr: x, forr: 5m}"),
+            "line 3: unknown key \"forr\"; Prometheus rejects such a file");
   EXPECT_EQ(refusal("alert: A"), "line 3: A has no \"expr\"");
   EXPECT_EQ(refusal("{alert: A, expr: x, for: soon}"),
             "line 3: for: soon is not a duration such as 5m");
