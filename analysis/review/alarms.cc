@@ -45,6 +45,12 @@ Watched watch(const scenarios::Scenario& scenario, const Monitor& monitor) {
           run.result.stopped_because.empty() && !run.store.is_full()};
 }
 
+// An alert that moves to another node with a leader is not a new one.
+monitoring::Labels without_instance(monitoring::Labels labels) {
+  labels.erase("instance");
+  return labels;
+}
+
 // `usual` are the episodes of the rule without the failure.
 Alarm alarm_of(const AlertOutcome& outcome, const std::vector<Episode>& usual, const Watched& run) {
   Alarm alarm{.name = outcome.rule.name, .state = Alarm::kCannotTell, .reason = reason_of(outcome)};
@@ -56,14 +62,13 @@ Alarm alarm_of(const AlertOutcome& outcome, const std::vector<Episode>& usual, c
     const int64_t at_ms = episode.fired_ms.value_or(episode.pending_ms);
     if (end_ms <= run.fails_ms) continue;
     const bool is_usual =
-        at_ms < run.fails_ms || std::ranges::any_of(
-                                    usual,
-                                    [&](const Episode& each) {
-                                      return each.pending_ms <= at_ms &&
-                                             at_ms < each.ended_ms.value_or(INT64_MAX) &&
-                                             (each.labels == episode.labels ||
-                                              !each.ended_ms);  // it may move with a leader
-                                    });
+        at_ms < run.fails_ms ||
+        std::ranges::any_of(
+            usual,
+            [&](const Episode& each) {
+              return each.pending_ms <= at_ms && at_ms < each.ended_ms.value_or(INT64_MAX) &&
+                     without_instance(each.labels) == without_instance(episode.labels);
+            });
     holds_anyway |= is_usual;
     if (is_usual) continue;
     held_ms = std::max(held_ms, end_ms - episode.pending_ms);

@@ -57,7 +57,8 @@ class Review(unittest.TestCase):
         offline = "max(kafka_controller_kafkacontroller_offlinepartitionscount{env='prod'}) > 0"
         quiet = {"alert": "Quiet", "expr": "up > 1"}
         rules = [{"alert": "<b>Down", "expr": "up == 0", "for": "30s"}, {"alert": "Slow", "expr": offline, "for": "5m"},
-                 {"alert": "Heap", "expr": "jvm_memory_used_bytes > 1"}, {"alert": "Always", "expr": "kafka_brokers < 9", "for": "30s"}, quiet]
+                 {"alert": "Heap", "expr": "jvm_memory_used_bytes > 1"}, {"alert": "Always", "expr": "kafka_brokers < 9", "for": "30s"}, quiet,
+                 {"alert": "OtherTopic", "expr": "min by (topic) (kafka_topic_partition_in_sync_replica) < 3", "for": "1m"}]
         with tempfile.TemporaryDirectory() as scratch:
             folder = pathlib.Path(scratch)
             for name, own in (("a", rules), ("b", [quiet]), ("c", [{**quiet, "forr": "1m"}])):
@@ -67,11 +68,11 @@ class Review(unittest.TestCase):
             page = (folder / "page").read_text()
         self.assertEqual((code, result["skipped"]), (1, ["c/rules.yaml"]), result)
         self.assertEqual([[(each["name"], each["state"], each["after_ms"]) for each in finding["alerts"]] for finding in result["findings"]], [
-            [("<b>Down", "fired", 30_000), ("Slow", "pending", None), ("Always", "cannot tell", None), ("Heap", "cannot tell", None),
-             ("Quiet", "quiet", None)],
+            [("<b>Down", "fired", 30_000), ("OtherTopic", "fired", 70_000), ("Slow", "pending", None), ("Always", "cannot tell", None),
+             ("Heap", "cannot tell", None), ("Quiet", "quiet", None)],
             [("Quiet", "quiet", None)],
             [("c/rules.yaml", "cannot tell", None)]])
-        self.assertIn("&lt;b&gt;Down fires after 30 s; Slow holds for ", page)
+        self.assertIn("&lt;b&gt;Down fires after 30 s, OtherTopic fires after 70 s; Slow holds for ", page)
         self.assertEqual(page.count("none fires"), 1)
         self.assertIn("forr", str(result["untested"]))
 
