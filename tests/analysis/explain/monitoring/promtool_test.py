@@ -14,7 +14,7 @@ import tempfile
 import unittest
 
 import yaml
-from random_promql import INPUTS, MISTAKES, Expressions
+from random_promql import EDGES, INPUTS, MISTAKES, Expressions
 
 FAULTLINE, PROMTOOL = os.environ["FAULTLINE"], shutil.which("promtool")
 DEPLOY = pathlib.Path(__file__).resolve().parents[4] / "deploy"
@@ -150,7 +150,7 @@ class Promtool(unittest.TestCase):
 
     def test_drawn_expressions_have_the_values_that_prometheus_computes(self):
         draw = Expressions(SEED)
-        texts = [draw.vector(1 + i % 3) for i in range(300)] + MISTAKES
+        texts = [draw.vector(1 + i % 3) for i in range(300)] + EDGES + MISTAKES
         rules = INPUTS + [{"record": f"drawn{i}", "expr": text} for i, text in enumerate(texts)]
         (self.folder / "rules.yaml").write_text(json.dumps({"groups": [{"name": "drawn", "rules": rules}]}))
         self.scenario.write_text(json.dumps({**SCENARIO, "clients": [], "until": {"time": "140s", "settle": "1s"},

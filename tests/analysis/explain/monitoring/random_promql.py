@@ -14,6 +14,8 @@ INPUTS: list[dict[str, object]] = [
     {"record": "sent", "expr": "1000 + node * (time() % 1000)"},
     *({"record": "bucket", "expr": f"node * time() % 7 + {3 * i}", "labels": {"le": bound}} for i, bound in enumerate(["0.5", "2", "10", "+Inf"])),
 ]
+# Drawn too rarely: ranges with several NaN in a row.
+EDGES = [f"{name}(odd[44s500ms:5s])" for name in ("changes", "resets", "min_over_time", "max_over_time", "avg_over_time", "deriv")]
 MISTAKES = ["rate(up)", "abs(up[1m])", "sum(1)", "1 and up", "1 > 2", "up + on (job) 1", "topk(up)", "round(up, 1, 1)", "sum(up,)", "ABS(up)",
             r"up{job=~'a\.b'}", "{job=~'.*'}", "sum(up) offset 1m", "rate(sum(up)[1m])", "rate(up[0s])", "up or on (job) group_left up",
             "up * on (job) group_left (job) up", "up + 'a'", "sum by (job) (up) by (job)", "label_replace(up, 'a', 'b', 'c', '(')"]
