@@ -53,6 +53,29 @@ class Review(unittest.TestCase):
             for name in ("markdown", "page"):
                 self.assertNotIn("<b>", (folder / name).read_text())
 
+    def test_each_weakness_names_the_alerts_of_its_cluster(self):
+        offline = "max(kafka_controller_kafkacontroller_offlinepartitionscount{env='prod'}) > 0"
+        quiet = {"alert": "Quiet", "expr": "up > 1"}
+        rules = [{"alert": "<b>Down", "expr": "up == 0", "for": "30s"}, {"alert": "Slow", "expr": offline, "for": "5m"},
+                 {"alert": "Heap", "expr": "jvm_memory_used_bytes > 1"}, {"alert": "Always", "expr": "kafka_brokers < 9", "for": "30s"}, quiet,
+                 {"alert": "OtherTopic", "expr": "min by (topic) (kafka_topic_partition_in_sync_replica) < 3", "for": "1m"}]
+        with tempfile.TemporaryDirectory() as scratch:
+            folder = pathlib.Path(scratch)
+            for name, own in (("a", rules), ("b", [quiet]), ("c", [{**quiet, "forr": "1m"}])):
+                shutil.copytree(DEPLOYMENTS / "helm-provisioning", folder / name)
+                (folder / name / "rules.yaml").write_text(json.dumps({"groups": [{"name": "kafka", "rules": own}]}), encoding="utf-16")
+            code, result = faultline("review", ".", "--label", "env=prod", "--page", "page", cwd=folder)
+            page = (folder / "page").read_text()
+        self.assertEqual((code, result["skipped"]), (1, ["c/rules.yaml"]), result)
+        self.assertEqual([[(each["name"], each["state"]) for each in finding["alerts"]] for finding in result["findings"]], [
+            [("<b>Down", "fired"), ("OtherTopic", "fired"), ("Slow", "pending"), ("Always", "cannot tell"), ("Heap", "cannot tell"), ("Quiet", "quiet")],
+            [("Quiet", "quiet")],
+            [("c/rules.yaml", "cannot tell")]])
+        self.assertEqual(result["findings"][0]["alerts"][0]["after_ms"], 30_000)
+        self.assertRegex(page, "&lt;b&gt;Down fires after 30 s, OtherTopic fires after 7[05] s; Slow holds for ")  # 1m after the node is fenced
+        self.assertEqual(page.count("none fires"), 1)
+        self.assertIn("forr", str(result["untested"]))
+
     def test_a_single_broker_needs_fewer_copies_of_offsets(self):
         text = "services: {k: {image: apache/kafka, environment: [KAFKA_NODE_ID=1, KAFKA_SSL_KEY_PASSWORD=hunter2]}}"
         code, result = faultline("review", "-", "--accept", "storage", input=text)
