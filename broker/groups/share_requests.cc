@@ -51,8 +51,9 @@ Task<GroupCoordinator::ShareReply> GroupCoordinator::share_heartbeat(std::string
   share::Group made;
   made.id = name;
   share::Group& group = is_share_group(name) ? *find_group(name)->share : made;
-  share::Effects effects =
-      share::heartbeat(group, facts_.share_config(name), facts_, caller, request);
+  const share::Context context{facts_.share_config(name), facts_, env_.clock.wall_now().to_ms(),
+                               rules_.consumer.assign_at_once};
+  share::Effects effects = share::heartbeat(group, context, caller, request);
   if (effects.response.error_code != Error::kNone) co_return std::move(effects.response);
   if (!is_share_group(name)) {
     forget_consumer_group(name);
@@ -85,12 +86,14 @@ Task<wire::KafkaError> GroupCoordinator::start_partitions(std::string name,
 void GroupCoordinator::end_share_sessions(const std::string& name) {
   Group& group = *find_group(name);
   const Instant now = env_.clock.now();
+  const share::Context context{facts_.share_config(name), facts_, env_.clock.wall_now().to_ms(),
+                               rules_.consumer.assign_at_once};
   std::vector<std::string> silent;
   for (const auto& [key, due] : group.timers)
     if (due <= now) silent.push_back(key.member);
   for (const std::string& member : silent) {
     group.timers.erase(session_of(member));
-    write(name, write_of(share::remove(*group.share, facts_, member)));
+    write(name, write_of(share::remove(*group.share, context, member)));
   }
   schedule(name);
 }

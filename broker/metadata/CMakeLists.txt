@@ -4,7 +4,7 @@ faultline_library(
   faultline_config_defs
   SRCS broker_configs.cc config_defs.cc group_configs.cc other_configs.cc topic_configs.cc
   HDRS broker_config_rows.h broker_group_configs.h cluster_configs.h config_defs.h config_values.h
-       other_configs.h share_configs.h transaction_configs.h
+       group_configs.h other_configs.h share_configs.h transaction_configs.h
   DEPS faultline_base)
 
 faultline_library(

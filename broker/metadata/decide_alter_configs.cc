@@ -9,6 +9,7 @@
 #include <set>
 
 #include "broker/base/notation_text.h"
+#include "broker/metadata/group_configs.h"
 #include "broker/metadata/min_isr.h"
 #include "broker/metadata/other_configs.h"
 #include "broker/metadata/refused_configs.h"
@@ -247,26 +248,32 @@ Verdict check_rules(const ConfigResource& resource, const ConfigMap& changed,
   return std::nullopt;
 }
 
-// Checks that the group's configurations are within the broker's bounds for all groups.
-Verdict check_group_bounds(const ConfigMap& configs, const ConfigMap& broker) {
-  const auto read = [](std::span<const ConfigDef> defs, const std::string& name,
-                       const ConfigMap& values) {
-    const ConfigDef* def = find_config(defs, name);
-    return config_integer(*def, broker_config(*def, lookup_in(values)).value_or("0"));
+// Checks one configuration of a group. The broker has bounds for each number: those of "share.x"
+// are "group.share.min.x" and "group.share.max.x".
+Verdict check_group_config(const std::string& name, const std::string& text,
+                           const ConfigMap& broker) {
+  const ConfigDef* def = find_config(group_config_defs(), name);
+  if (def == nullptr)
+    return refuse(KafkaError::kInvalidConfig, "Unknown group config name: " + name);
+  const Result<std::string> checked = check_config(*def, text);
+  if (!checked) return refuse(KafkaError::kInvalidConfig, checked.error().detail);
+  if (name == "share.auto.offset.reset" && *checked != "earliest" && *checked != "latest" &&
+      !reset_duration_ms(*checked))
+    return refuse(KafkaError::kInvalidConfig,
+                  "Invalid value " + text + " for configuration " + name +
+                      ": It must be earliest, latest or by_duration:PnDTnHnMn.nS");
+  if (def->type != ConfigType::kInt) return std::nullopt;
+  const auto read = [&broker](const std::string& bound) {
+    const ConfigDef* other = find_config(broker_config_defs(), bound);
+    return config_integer(*other, broker_config(*other, lookup_in(broker)).value_or("0"));
   };
-  for (const std::string kind :
-       {"assignment.interval.ms", "heartbeat.interval.ms", "session.timeout.ms"}) {
-    const std::string name = "consumer." + kind;
-    if (!configs.contains(name)) continue;
-    const int64_t value = read(group_config_defs(), name, configs);
-    const std::string least = "group.consumer.min." + kind;
-    const std::string most = "group.consumer.max." + kind;
-    if (value < read(broker_config_defs(), least, broker))
-      return refuse(KafkaError::kInvalidConfig,
-                    name + " must be greater than or equal to " + least);
-    if (value > read(broker_config_defs(), most, broker))
-      return refuse(KafkaError::kInvalidConfig, name + " must be less than or equal to " + most);
-  }
+  const int64_t value = config_integer(*def, *checked);
+  const std::string least = "group." + std::string(name).insert(name.find('.'), ".min");
+  const std::string most = "group." + std::string(name).insert(name.find('.'), ".max");
+  if (value < read(least))
+    return refuse(KafkaError::kInvalidConfig, name + " must be greater than or equal to " + least);
+  if (value > read(most))
+    return refuse(KafkaError::kInvalidConfig, name + " must be less than or equal to " + most);
   return std::nullopt;
 }
 
@@ -277,16 +284,14 @@ Verdict decide_group(const ConfigsToAlter& wanted, AlterMode mode, const Receivi
   const ConfigMap& before = image.configs_of(resource);
   const NewConfigs after = changed_configs(wanted, mode, before);
   if (after.refusal) return after.refusal;
-  for (const auto& [name, value] : after.configs) {
-    const ConfigDef* def = find_config(group_config_defs(), name);
-    if (def == nullptr)
-      return refuse(KafkaError::kInvalidConfig, "Unknown group config name: " + name);
-    const Result<std::string> checked = check_config(*def, value);
-    if (!checked) return refuse(KafkaError::kInvalidConfig, checked.error().detail);
-  }
   const ConfigMap& for_all = image.configs_of({ConfigResourceType::kBroker, ""});
   const ConfigMap broker = configs_in_force(asked.configs, for_all, {});
-  if (Verdict verdict = check_group_bounds(after.configs, broker)) return verdict;
+  for (const auto& [name, value] : after.configs) {
+    // A value that was stored under other bounds does not block other changes.
+    const auto stored = before.find(name);
+    if (stored != before.end() && stored->second == value) continue;
+    if (Verdict verdict = check_group_config(name, value, broker)) return verdict;
+  }
   add_records(resource, before, after.configs, records);
   return std::nullopt;
 }

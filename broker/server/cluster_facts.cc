@@ -2,11 +2,31 @@
 // Topics and configurations of groups.
 #include "broker/server/cluster_facts.h"
 
-#include "broker/base/assert.h"
 #include "broker/base/hash.h"
+#include "broker/metadata/group_configs.h"
 #include "broker/metadata/refused_configs.h"
 
 namespace faultline::server {
+namespace {
+
+// Returns `config` with the times that the group has set for itself. `kind`: the prefix of their
+// names.
+template <class Config>
+Config with_own_times(Config config, const std::string& kind, const metadata::MetadataImage& image,
+                      const std::string& group) {
+  const metadata::ConfigMap& own = image.configs_of({metadata::ConfigResourceType::kGroup, group});
+  if (own.empty()) return config;
+  const auto read = [&](const char* name, Duration& value) {
+    if (const auto ms = metadata::own_group_integer(metadata::lookup_in(own), kind + name))
+      value = milliseconds(*ms);
+  };
+  read(".session.timeout.ms", config.session_timeout);
+  read(".heartbeat.interval.ms", config.heartbeat_interval);
+  read(".assignment.interval.ms", config.assignment_interval);
+  return config;
+}
+
+}  // namespace
 
 using groups::consumer::KnownTopic;
 
@@ -40,25 +60,11 @@ int64_t ClusterFacts::version() const {
 }
 
 groups::consumer::ConsumerConfig ClusterFacts::consumer_config(const std::string& group) const {
-  groups::consumer::ConsumerConfig config = settings_.consumer_groups;
-  const metadata::ConfigMap& own =
-      metadata_.image().configs_of({metadata::ConfigResourceType::kGroup, group});
-  const auto read = [&own](std::string_view name, Duration& value) {
-    if (!own.contains(name)) return;
-    const metadata::ConfigDef* def = metadata::find_config(metadata::group_config_defs(), name);
-    ASSERT(def != nullptr);
-    // The text is stored as the client wrote it and may have spaces around it.
-    const std::string of_brokers = std::to_string(value.to_ms());
-    const auto elsewhere = [&of_brokers](std::string_view) {
-      return std::optional<std::string_view>(of_brokers);
-    };
-    value = milliseconds(metadata::config_integer(
-        *def, *metadata::topic_config(*def, metadata::lookup_in(own), elsewhere)));
-  };
-  read("consumer.session.timeout.ms", config.session_timeout);
-  read("consumer.heartbeat.interval.ms", config.heartbeat_interval);
-  read("consumer.assignment.interval.ms", config.assignment_interval);
-  return config;
+  return with_own_times(settings_.consumer_groups, "consumer", metadata_.image(), group);
+}
+
+groups::share::ShareConfig ClusterFacts::share_config(const std::string& group) const {
+  return with_own_times(settings_.share.groups, "share", metadata_.image(), group);
 }
 
 }  // namespace faultline::server

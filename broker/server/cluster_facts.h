@@ -18,9 +18,7 @@ class ClusterFacts final : public groups::GroupFacts {
   std::vector<std::string> names() const override;
   int64_t version() const override;
   groups::consumer::ConsumerConfig consumer_config(const std::string& group) const override;
-  groups::share::ShareConfig share_config(const std::string&) const override {
-    return settings_.share.groups;
-  }
+  groups::share::ShareConfig share_config(const std::string& group) const override;
 
  private:
   const metadata::MetadataWriter& metadata_;

@@ -2,6 +2,8 @@
 // The table of the controller's APIs.
 #include "broker/server/controller_apis.h"
 
+#include "broker/controller/core/update_features.h"
+#include "broker/metadata/releases.h"
 #include "broker/server/cluster_node.h"
 #include "broker/server/handlers/admin.h"
 #include "broker/server/handlers/handlers.h"
@@ -30,7 +32,7 @@ bool is_of_login(const ServedApi& served) {
          served.api->key == wire::ApiKey::kSaslAuthenticate;
 }
 
-Task<wire::ApiVersionsResponse> list_apis(BrokerContext& broker, RequestInfo,
+Task<wire::ApiVersionsResponse> list_apis(BrokerContext& broker, RequestInfo info,
                                           wire::ApiVersionsRequest) {
   wire::ApiVersionsResponse response;
   const bool has_logins = broker.config.nodes.login.has_value();
@@ -38,6 +40,11 @@ Task<wire::ApiVersionsResponse> list_apis(BrokerContext& broker, RequestInfo,
     if (has_logins || !is_of_login(served))
       response.api_keys.push_back(
           {static_cast<int16_t>(served.api->key), served.advertised_min, served.version_max()});
+  // The active controller asks for this before an upgrade. Connections are opened with version 3.
+  if (info.version > 3)
+    response.supported_features.push_back({std::string(controller::kMetadataVersionName),
+                                           metadata::kMetadataVersionMin,
+                                           broker.config.metadata_version_max});
   co_return response;
 }
 

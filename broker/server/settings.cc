@@ -146,6 +146,7 @@ void read_share_groups(const Reader& reader, const ConfigLookup& configs, ShareS
   constexpr const char* kReplicas = "share.coordinator.state.topic.replication.factor";
   share.groups.session_timeout = reader.duration("group.share.session.timeout.ms");
   share.groups.heartbeat_interval = reader.duration("group.share.heartbeat.interval.ms");
+  share.groups.assignment_interval = reader.duration("group.share.assignment.interval.ms");
   share.groups.max_size = static_cast<int32_t>(reader.integer("group.share.max.size"));
   share.limits.deliveries_max =
       static_cast<int16_t>(reader.integer("group.share.delivery.count.limit"));

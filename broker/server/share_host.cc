@@ -6,6 +6,8 @@
 #include "broker/base/assert.h"
 #include "broker/history/share_reasons.h"
 #include "broker/history/shares.h"
+#include "broker/metadata/group_configs.h"
+#include "broker/metadata/refused_configs.h"
 #include "broker/server/handlers/common.h"
 
 namespace faultline::server {
@@ -23,6 +25,11 @@ bool reads_back(const ShareState& stored, const share::RecordStates& states) {
            return change.before.state == share::RecordState::kAcquired &&
                   change.after.state == share::RecordState::kAvailable;
          });
+}
+
+metadata::ConfigLookup configs_of_group(const BrokerContext& broker, const std::string& group) {
+  return metadata::lookup_in(
+      broker.metadata.image().configs_of({metadata::ConfigResourceType::kGroup, group}));
 }
 
 }  // namespace
@@ -88,7 +95,7 @@ void ShareHost::release(const std::string& group, const std::string& member) {
   for (auto& [key, shared] : shared_) {
     if (key.group != group || !shared.states) continue;
     const share::RecordStates before = *shared.states;
-    if (!shared.states->release(rules(), broker_->settings.share.limits, member)) continue;
+    if (!shared.states->release(rules(), settings_of(group).limits, member)) continue;
     tell(key, before, *shared.states, history::kShareLeft);
     const std::string* name = topic_name_of(*broker_, key.topic);
     Partition* partition = name == nullptr ? nullptr : broker_->replicas.find(*name, key.partition);
@@ -123,6 +130,22 @@ void ShareHost::tell(const ShareKey& key, const share::RecordStates& before,
 }
 
 const share::ShareRules& ShareHost::rules() const { return broker_->config.cluster_rules.share; }
+
+ShareGroupSettings ShareHost::settings_of(const std::string& group) const {
+  ShareGroupSettings settings{broker_->settings.share.limits,
+                              broker_->settings.share.lock_duration};
+  const metadata::ConfigLookup own = configs_of_group(*broker_, group);
+  if (const auto count = metadata::own_group_integer(own, "share.delivery.count.limit"))
+    settings.limits.deliveries_max = static_cast<int16_t>(*count);
+  if (const auto count = metadata::own_group_integer(own, "share.partition.max.record.locks"))
+    settings.limits.records_max = *count;
+  if (const auto ms = metadata::own_group_integer(own, "share.record.lock.duration.ms"))
+    settings.lock_duration = milliseconds(*ms);
+  settings.is_read_committed =
+      metadata::own_group_config(own, "share.isolation.level") == "read_committed";
+  settings.may_renew = metadata::own_group_config(own, "share.renew.acknowledge.enable") != "false";
+  return settings;
+}
 
 Task<wire::KafkaError> ShareHost::remove(std::vector<ShareKey> keys) {
   Error error = Error::kNone;
@@ -177,13 +200,13 @@ Task<wire::KafkaError> ShareHost::refresh(ShareKey key) {
   const Instant now = broker_->env.clock.now();
   if (states->next_timeout().value_or(Instant::far_future()) > now) co_return Error::kNone;
   const share::RecordStates before = *states;
-  if (!states->expire(rules(), broker_->settings.share.limits, now)) co_return Error::kNone;
+  if (!states->expire(rules(), settings_of(key.group).limits, now)) co_return Error::kNone;
   tell(key, before, *states, history::kShareTimeout);
   const Error stored = co_await store(std::move(key));
   co_return stored;
 }
 
-Task<wire::KafkaError> ShareHost::load(ShareKey key, const log::Log* log, LeaderEpoch epoch) {
+Task<wire::KafkaError> ShareHost::load(ShareKey key, log::Log* log, LeaderEpoch epoch) {
   SharedPartition& shared = shared_[key];
   const Result<Mutex::Guard> turn = co_await shared.turn.lock();
   if (!turn) co_return Error::kCoordinatorNotAvailable;
@@ -200,26 +223,32 @@ Task<wire::KafkaError> ShareHost::load(ShareKey key, const log::Log* log, Leader
 
 // A group that reads the partition for the first time starts where share.auto.offset.reset says.
 // That is stored at once: the next leader must not skip what has been written in the meantime.
-Task<wire::KafkaError> ShareHost::start_states(ShareKey key, const log::Log* log,
+Task<wire::KafkaError> ShareHost::start_states(ShareKey key, log::Log* log,
                                                SharedPartition* shared) {
   ShareState& stored = shared->stored;
   if (stored.start == share::kNotStarted) {
-    const metadata::ConfigMap& configs =
-        broker_->metadata.image().configs_of({metadata::ConfigResourceType::kGroup, key.group});
-    const auto reset = configs.find("share.auto.offset.reset");
-    const bool is_earliest = reset != configs.end() && reset->second == "earliest";
+    const std::string reset =
+        metadata::own_group_config(configs_of_group(*broker_, key.group), "share.auto.offset.reset")
+            .value_or("latest");
     ShareState started = stored;
-    started.start = is_earliest ? log->log_start_offset() : log->high_watermark();
+    started.start = reset == "earliest" ? log->log_start_offset() : log->high_watermark();
+    if (const std::optional<int64_t> age_ms = metadata::reset_duration_ms(reset)) {
+      const int64_t since_ms =
+          std::max<int64_t>(0, broker_->env.clock.wall_now().to_ms() - *age_ms);
+      const auto found = co_await log->find_timestamp(since_ms);
+      if (!found) co_return to_kafka_error(*broker_, found.error());
+      if (const auto first = *found) started.start = std::min(started.start, first->offset);
+    }
     const Error written = co_await progress_.write(key, started);
     if (written != Error::kNone) co_return written;
     stored = std::move(started);
   }
   shared->states = share::RecordStates::restore(stored.start, stored.batches);
+  const ShareGroupSettings settings = settings_of(key.group);
   if (const std::string* name = topic_name_of(*broker_, key.topic); name && shared->states)
     emit(broker_->env.probe, history::partition_entity(*name, key.partition),
          history::ShareBegan{key.group, *name, key.partition, shared->states->start(),
-                             broker_->settings.share.limits.deliveries_max,
-                             broker_->settings.share.lock_duration.to_ms()});
+                             settings.limits.deliveries_max, settings.lock_duration.to_ms()});
   co_return shared->states ? Error::kNone : Error::kUnknownServerError;
 }
 

@@ -29,6 +29,14 @@ struct SharedPartition {
   Mutex turn;                                 // held while the state is loaded or stored
 };
 
+// A group's own configurations, or else the broker's.
+struct ShareGroupSettings {
+  share::Limits limits;
+  Duration lock_duration;  // the time that a member has for a record
+  bool is_read_committed = false;
+  bool may_renew = true;
+};
+
 class ShareHost {
  public:
   using Error = wire::KafkaError;
@@ -83,10 +91,11 @@ class ShareHost {
   ShareProgress& progress() { return progress_; }
   BrokerPeers& peers() { return peers_; }
   const share::ShareRules& rules() const;
+  ShareGroupSettings settings_of(const std::string& group) const;
 
  private:
-  Task<Error> load(share::ShareKey key, const log::Log* log, LeaderEpoch epoch);
-  Task<Error> start_states(share::ShareKey key, const log::Log* log, SharedPartition* shared);
+  Task<Error> load(share::ShareKey key, log::Log* log, LeaderEpoch epoch);
+  Task<Error> start_states(share::ShareKey key, log::Log* log, SharedPartition* shared);
   void release(const std::string& group, const std::string& member);
   Task<void> try_store(share::ShareKey key);
   Task<void> remove_one(share::ShareKey key, Error* error);

@@ -1,7 +1,7 @@
 faultline_library(
   faultline_share_core
   SRCS core/record_states.cc
-  HDRS core/missing_records.h core/record_states.h core/share_rules.h
+  HDRS core/failing_records.h core/missing_records.h core/record_states.h core/share_rules.h
   DEPS faultline_base faultline_wire)
 faultline_library(
   faultline_share

@@ -20,8 +20,6 @@ using metadata::refuse;
 using metadata::Verdict;
 using wire::KafkaError;
 
-constexpr std::string_view kMetadataVersionName = "metadata.version";
-
 constexpr auto kSupported = std::to_array<SupportedFeature>({
     {kMetadataVersionName, metadata::kMetadataVersionMin, metadata::kMetadataVersion},
     {metadata::kEligibleLeadersName, 0, 1},
@@ -73,17 +71,20 @@ Verdict check(const wire::UpdateFeaturesRequest::FeatureUpdate& update, int16_t 
 
 // Brokers register only the features whose levels they depend on.
 Verdict check_nodes(const wire::UpdateFeaturesRequest::FeatureUpdate& update,
-                    const metadata::MetadataImage& image, int16_t metadata_version) {
+                    const metadata::MetadataImage& image, const ControllerLevels& controllers) {
   const int16_t wanted = update.max_version_level;
   std::string reason;
-  if (update.feature == kMetadataVersionName)
-    reason = reason_against(wanted, "The active controller", metadata::kMetadataVersionMin,
-                            metadata_version);
   for (const auto& [id, broker] : image.brokers)
     for (const auto& supported : broker.features)
       if (reason.empty() && supported.name == update.feature)
         reason = reason_against(wanted, "Broker " + std::to_string(id),
                                 supported.min_supported_version, supported.max_supported_version);
+  for (const auto& [id, level] : controllers) {
+    if (!reason.empty() || update.feature != kMetadataVersionName) break;
+    const std::string node = "Controller " + std::to_string(id);
+    reason = level ? reason_against(wanted, node, metadata::kMetadataVersionMin, *level)
+                   : node + " does not answer, and may not support this version";
+  }
   if (reason.empty()) return std::nullopt;
   return refuse(
       KafkaError::kInvalidUpdateVersion,
@@ -115,14 +116,14 @@ std::span<const SupportedFeature> supported_features() { return kSupported; }
 UpdateFeaturesDecision decide_update_features(const wire::UpdateFeaturesRequest& request,
                                               const metadata::MetadataImage& image,
                                               int16_t raft_version, int32_t min_isr,
-                                              int16_t metadata_version) {
+                                              const ControllerLevels& controllers) {
   UpdateFeaturesDecision decision;
   for (const auto& update : request.feature_updates) {
     const auto found = image.features.find(update.feature);
     const int16_t present =
         found == image.features.end() ? level_unsaid(update.feature, raft_version) : found->second;
     Verdict verdict = check(update, present);
-    if (!verdict) verdict = check_nodes(update, image, metadata_version);
+    if (!verdict) verdict = check_nodes(update, image, controllers);
     if (verdict) {
       decision.records.clear();
       decision.response.results.clear();

@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -27,16 +29,21 @@ struct SupportedFeature {
 // Returns the features that this program supports.
 std::span<const SupportedFeature> supported_features();
 
+inline constexpr std::string_view kMetadataVersionName = "metadata.version";
+// The highest metadata.version that each controller supports, by id. None: it did not answer.
+using ControllerLevels = std::map<int32_t, std::optional<int16_t>>;
+
 struct UpdateFeaturesDecision {
   std::vector<metadata::MetadataRecord> records;
   wire::UpdateFeaturesResponse response;
 };
 
 // Applies all updates of a request, or none. `raft_version`: the present level of kRaftVersion.
-// `min_isr`: the controller's own min.insync.replicas. `metadata_version`: the highest level that
-// this controller supports. A level must be supported by all registered brokers, too.
-UpdateFeaturesDecision decide_update_features(
-    const wire::UpdateFeaturesRequest& request, const metadata::MetadataImage& image,
-    int16_t raft_version, int32_t min_isr, int16_t metadata_version = metadata::kMetadataVersion);
+// `min_isr`: the controller's own min.insync.replicas. A level must be supported by `controllers`
+// and by all registered brokers.
+UpdateFeaturesDecision decide_update_features(const wire::UpdateFeaturesRequest& request,
+                                              const metadata::MetadataImage& image,
+                                              int16_t raft_version, int32_t min_isr,
+                                              const ControllerLevels& controllers = {});
 
 }  // namespace faultline::controller

@@ -53,6 +53,10 @@ std::vector<history::ShareEnded> events_of(const ShareReader& reader, const Topi
   return events;
 }
 
+bool renews(const AcknowledgementBatch& batch) {
+  return std::ranges::count(batch.acknowledge_types, static_cast<int8_t>(Verdict::kRenew)) > 0;
+}
+
 Task<void> judge_partition(BrokerContext* broker, ShareReader reader, ShareHost::PartitionId id,
                            const std::vector<AcknowledgementBatch>* batches, KafkaError* error) {
   const PartitionLookup lookup = find_shared(*broker, id);
@@ -65,11 +69,12 @@ Task<void> judge_partition(BrokerContext* broker, ShareReader reader, ShareHost:
   share::RecordStates* const states = broker->share.find(key);
   *error =
       states == nullptr ? KafkaError::kCoordinatorNotAvailable : KafkaError::kInvalidRecordState;
-  const Instant until = broker->env.clock.now() + lock_duration(*broker, reader.group);
+  const ShareGroupSettings settings = broker->share.settings_of(reader.group);
+  if (!settings.may_renew && std::ranges::any_of(*batches, renews)) co_return;
+  const Instant until = broker->env.clock.now() + settings.lock_duration;
   const share::ShareRules& rules = broker->share.rules();
   const Offset start = states == nullptr ? 0 : states->start();
-  if (states == nullptr ||
-      !states->judge(rules, broker->settings.share.limits, reader.member, until, *batches))
+  if (states == nullptr || !states->judge(rules, settings.limits, reader.member, until, *batches))
     co_return;
   std::vector<history::ShareEnded> events =
       events_of(reader, partition->id, *batches, start, *states);
@@ -87,15 +92,6 @@ Task<void> judge_partition(BrokerContext* broker, ShareReader reader, ShareHost:
 }
 
 }  // namespace
-
-Duration lock_duration(const BrokerContext& broker, const std::string& group) {
-  const metadata::ConfigMap& configs =
-      broker.metadata.image().configs_of({metadata::ConfigResourceType::kGroup, group});
-  const auto own = configs.find("share.record.lock.duration.ms");
-  if (own == configs.end()) return broker.settings.share.lock_duration;
-  return milliseconds(metadata::config_integer(
-      *metadata::find_config(metadata::group_config_defs(), own->first), own->second));
-}
 
 PartitionLookup find_shared(BrokerContext& broker, const ShareHost::PartitionId& id) {
   const std::string* name = topic_name_of(broker, id.first);
@@ -125,7 +121,7 @@ Task<wire::ShareAcknowledgeResponse> handle_share_acknowledge(
   wire::ShareAcknowledgeResponse response;
   const ShareReader reader{request.group_id.value_or(""), request.member_id.value_or("")};
   response.acquisition_lock_timeout_ms =
-      static_cast<int32_t>(lock_duration(broker, reader.group).to_ms());
+      static_cast<int32_t>(broker.share.settings_of(reader.group).lock_duration.to_ms());
   if (request.share_session_epoch == ShareHost::kFirstEpoch) {
     response.error_code = KafkaError::kInvalidShareSessionEpoch;
     co_return response;

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // ShareFetch (78): members of share groups (KIP-932) acquire records, and report what became of
-// earlier ones. Both belong to a session, which the first request opens. A request that finds no
-// records waits until there are some, or until max_wait has passed.
+// earlier ones. Both belong to a session, which the first request opens. A request that finds less
+// than min_bytes waits until there is more, or until max_wait has passed.
 #include <algorithm>
 
 #include "broker/base/in_order.h"
 #include "broker/env/scope.h"
 #include "broker/server/handlers/handlers.h"
 #include "broker/server/handlers/share_verdicts.h"
+#include "broker/share/core/failing_records.h"
 #include "broker/share/core/missing_records.h"
 
 namespace faultline::server {
@@ -43,6 +44,38 @@ Slice batches_until(const Slice& batches, Offset last) {
   return batches.subslice(0, end);
 }
 
+// Returns the offsets of the batches that a read at `from` has returned, without those of aborted
+// transactions.
+Task<Result<std::vector<share::OffsetRange>>> committed_ranges(log::Log* log, Offset from,
+                                                               const log::ReadResult* read) {
+  CO_TRY_ASSIGN(const auto aborted, co_await log->find_aborted(from, read->next_offset));
+  if (from < log->log_start_offset())
+    co_return fail(ErrorCode::kOutOfRange, "the records were deleted in the meantime");
+  std::vector<share::OffsetRange> ranges;
+  Slice rest = read->batches;
+  while (const auto batch = wire::batch_at_start(rest.view())) {
+    const auto contains = [&batch](const log::AbortedTransaction& each) {
+      return each.producer_id == batch->producer_id() &&
+             each.first_offset <= batch->base_offset() && batch->base_offset() < each.last_offset;
+    };
+    if (std::ranges::none_of(aborted, contains))
+      ranges.push_back({batch->base_offset(), batch->last_offset()});
+    rest = rest.subslice(batch->size());
+  }
+  co_return ranges;
+}
+
+// Returns the offset before which the group may read.
+Offset shared_end(const log::Log& log, const ShareGroupSettings& settings) {
+  return settings.is_read_committed ? log.last_stable_offset() : log.high_watermark();
+}
+
+log::ReadRequest shared_read(Offset from, int64_t bytes, const ShareGroupSettings& settings) {
+  return {
+      from, static_cast<size_t>(bytes),
+      settings.is_read_committed ? log::Isolation::kLastStable : log::Isolation::kHighWatermark};
+}
+
 // What is still free in a response.
 struct ShareRoom {
   int64_t records = 0;
@@ -71,22 +104,33 @@ Task<TakenRecords> take_records(BrokerContext* broker, ShareReader reader, Share
   }
   const share::ShareRules& rules = broker->share.rules();
   if (rules.take_back_late) taken.look_again_at = known->next_timeout();
-  log::ReadRequest request;
-  request.offset = known->next();
-  if (request.offset >= partition->log->high_watermark()) co_return taken;
-  request.bytes_max = static_cast<size_t>(room->bytes);
-  request.isolation = log::Isolation::kHighWatermark;
+  const ShareGroupSettings settings = broker->share.settings_of(reader.group);
+  const log::ReadRequest request = shared_read(known->next(), room->bytes, settings);
+  if (request.offset >= shared_end(*partition->log, settings)) co_return taken;
   const Result<log::ReadResult> read = co_await partition->log->read(request);
   if (!read) taken.answer.error_code = to_kafka_error(*broker, read.error());
+  if (!read || read->batches.empty()) co_return taken;
+  Result<std::vector<share::OffsetRange>> ranges = ranges_of(read->batches);
+  if (settings.is_read_committed)
+    ranges = co_await committed_ranges(partition->log, request.offset, &*read);
+  if (!ranges) taken.answer.error_code = to_kafka_error(*broker, ranges.error());
   share::RecordStates* const states = broker->share.find(key);
   const bool is_here = broker->share.find_session(reader.group, reader.member) != nullptr;
-  if (!read || states == nullptr || !is_here) co_return taken;
-  const Instant until = broker->env.clock.now() + lock_duration(*broker, reader.group);
+  if (!ranges || states == nullptr || !is_here) co_return taken;
   const share::RecordStates before = *states;
-  share::archive_missing(*states, request.offset, ranges_of(read->batches));
-  for (const share::Acquired& each :
-       states->acquire(rules, broker->settings.share.limits, reader.member, until,
-                       ranges_of(read->batches), room->records, is_exact)) {
+  if (ranges->empty()) {  // all were aborted
+    if (request.offset <= states->end())
+      share::archive_available(*states, {request.offset, read->next_offset - 1});
+    broker->share.tell(key, before, *states, "");
+    taken.look_again_at = broker->env.clock.now();
+    co_return taken;
+  }
+  share::archive_missing(*states, request.offset, *ranges);
+  if (rules.isolate_failing_records)
+    ranges = share::isolate_failing(*states, settings.limits, *ranges);
+  const Instant until = broker->env.clock.now() + settings.lock_duration;
+  for (const share::Acquired& each : states->acquire(rules, settings.limits, reader.member, until,
+                                                     *ranges, room->records, is_exact)) {
     taken.answer.acquired_records.push_back(
         {each.records.first, each.records.last, each.deliveries});
     room->records -= each.records.last - each.records.first + 1;
@@ -105,6 +149,41 @@ Task<void> refresh_one(BrokerContext* broker, share::ShareKey key) {
   (void)co_await broker->share.refresh(std::move(key));
 }
 
+// Returns none if the partitions have `bytes` to read together, or an error to report. Otherwise
+// returns when that may change without a new record.
+Task<std::optional<Instant>> too_little_until(BrokerContext* broker, std::string group,
+                                              const std::vector<SharedId>* ids, int64_t bytes) {
+  const ShareGroupSettings settings = broker->share.settings_of(group);
+  Instant until = Instant::far_future();
+  for (const SharedId& id : *ids) {
+    const PartitionLookup lookup = find_shared(*broker, id);
+    if (lookup.partition == nullptr) co_return std::nullopt;
+    const PartitionPin partition(*lookup.partition);
+    const share::RecordStates* states = broker->share.find({group, id.first, id.second});
+    if (states == nullptr) {
+      until = std::min(until, broker->env.clock.now() + kLookAgainForState);
+      continue;
+    }
+    if (broker->share.rules().take_back_late)
+      until = std::min(until, states->next_timeout().value_or(until));
+    const Offset end = shared_end(*partition->log, settings);
+    const log::ReadRequest request = shared_read(states->next(), bytes, settings);
+    if (request.offset >= end) continue;
+    const Result<log::ReadResult> read = co_await partition->log->read(request);
+    if (!read || read->next_offset < end) co_return std::nullopt;
+    bytes -= static_cast<int64_t>(read->batches.size());
+    if (bytes <= 0) co_return std::nullopt;
+  }
+  co_return until;
+}
+
+// Returns which of `count` partitions is read first; it may fill the response. Acknowledgements use
+// up epochs too, so `epoch % count` could leave partitions out. Steps of the golden ratio do not.
+int32_t first_in_turn(int32_t epoch, uint64_t count) {
+  const uint64_t fraction = (static_cast<uint64_t>(epoch) * 0x9e3779b9U) & UINT32_MAX;
+  return static_cast<int32_t>((fraction * count) >> 32);
+}
+
 using ShareAnswers = std::map<SharedId, ShareAnswer>;
 
 // Acquires records for a member, or waits for them.
@@ -116,7 +195,9 @@ Task<void> acquire_or_wait(BrokerContext* broker, ShareReader reader,
   while (true) {
     const ShareHost::Session* session = broker->share.find_session(reader.group, reader.member);
     if (session == nullptr) co_return;
-    const std::vector<SharedId> ids(session->partitions.begin(), session->partitions.end());
+    std::vector<SharedId> ids(session->partitions.begin(), session->partitions.end());
+    if (ids.empty()) co_return;
+    std::ranges::rotate(ids, ids.begin() + first_in_turn(request->share_session_epoch, ids.size()));
     InOrder<std::vector<PartitionWatch>> watches;
     watches.reserve(ids.size());
     waiter.is_notified = false;
@@ -129,6 +210,16 @@ Task<void> acquire_or_wait(BrokerContext* broker, ShareReader reader,
     }
     const Result<void> refreshed = co_await states.join();
     if (!refreshed) co_return;
+    std::optional<Instant> postponed;
+    if (request->min_bytes > 1 && broker->env.clock.now() < deadline && !broker->is_stopping)
+      postponed = co_await too_little_until(broker, reader.group, &ids, request->min_bytes);
+    if (postponed) {
+      if (waiter.is_notified) continue;
+      const Instant wake_at = std::min(deadline, *postponed);
+      const Result<void> slept = co_await waiter.alarm.sleep_until(wake_at);
+      if (!slept) co_return;
+      continue;
+    }
     ShareRoom room{std::max(request->max_records, 1), std::max(request->max_bytes, 1)};
     Instant look_again_at = deadline;
     bool has_news = !answers->empty();
@@ -171,7 +262,7 @@ Task<wire::ShareFetchResponse> handle_share_fetch(BrokerContext& broker, Request
   wire::ShareFetchResponse response;
   const ShareReader reader{request.group_id.value_or(""), request.member_id.value_or("")};
   response.acquisition_lock_timeout_ms =
-      static_cast<int32_t>(lock_duration(broker, reader.group).to_ms());
+      static_cast<int32_t>(broker.share.settings_of(reader.group).lock_duration.to_ms());
   ShareVerdicts verdicts = take_verdicts(request.topics);
   const bool is_first = request.share_session_epoch == ShareHost::kFirstEpoch;
   if (reader.group.empty() || reader.member.empty() || (is_first && !verdicts.empty())) {

@@ -39,8 +39,6 @@ ShareVerdicts take_verdicts(Topics& topics) {
 // Applies the verdicts and stores the result, all partitions at the same time.
 Task<ShareErrors> judge_records(BrokerContext* broker, ShareReader reader, ShareVerdicts verdicts);
 
-// Returns the time that members of the group have for a record.
-Duration lock_duration(const BrokerContext& broker, const std::string& group);
 PartitionLookup find_shared(BrokerContext& broker, const ShareHost::PartitionId& id);
 // Returns the leader for a client that has asked the wrong broker.
 wire::CurrentLeader leader_to_tell(BrokerContext& broker, const ShareHost::PartitionId& id);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The safety rules of share groups, one switch each. All are on, as in Kafka. A test switches one
-// off and names the property that must then break (B111 to B114).
+// The safety rules of share groups, one switch each. All are on, as in Kafka 4.4. A test switches
+// one off and names the property that must then break (B111 to B114).
 #pragma once
 
 namespace faultline::share {
@@ -17,6 +17,9 @@ struct ShareRules {
   // A verdict is stored before the member learns that it counts. Otherwise a record that is
   // finished comes back with the next leader.
   bool store_verdicts = true;
+  // Records that keep coming back are delivered in smaller portions, and alone the last time
+  // (KAFKA-17541, Kafka 4.2). Otherwise one bad record uses up the deliveries of its whole batch.
+  bool isolate_failing_records = true;
 
   bool operator==(const ShareRules&) const = default;
 };

@@ -100,6 +100,7 @@ constexpr Rule kRules[] = {
     {"limit_deliveries", &Queueing::limit_deliveries},
     {"take_back_late", &Queueing::take_back_late},
     {"store_verdicts", &Queueing::store_verdicts},
+    {"isolate_failing_records", &Queueing::isolate_failing_records},
     {"truncate_by_epoch", &Copying::truncate_by_epoch},
     {"tell_last_epoch", &Copying::tell_last_epoch},
     {"compare_epochs", &Copying::compare_epochs},
@@ -177,6 +178,7 @@ constexpr const char* kLackedByKafka41[] = {
     "remember_leader_that_goes",  // PartitionChangeBuilder does so only when the ISR becomes empty
     "refuse_late_markers",        // ProducerAppendInfo accepts markers with the present epoch
     "keep_commits_valid",         // ConsumerGroup accepts only the member's present epoch
+    "isolate_failing_records",    // SharePartition delivers the whole batch each time
 };
 constexpr const char* kLackedByKafka44[] = {
     "assign_at_once",      // GroupMetadataManager waits for the assignment interval

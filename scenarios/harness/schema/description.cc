@@ -113,6 +113,8 @@ constexpr Word kRules[] = {
     {"limit_deliveries", "A queue gives up a record that was delivered too often (B112)."},
     {"take_back_late", "A worker that is too slow loses its records (B113)."},
     {"store_verdicts", "A worker's verdict counts only when it is stored (B114)."},
+    {"isolate_failing_records",
+     "Records of a queue that keep coming back are delivered in smaller portions (KAFKA-17541)."},
     {"truncate_by_epoch",
      "A follower truncates its log where it diverges from the leader's (B01)."},
     {"tell_last_epoch", "A follower reports the epoch of its last record (KIP-595)."},

@@ -57,6 +57,13 @@ TEST(Assignors, uniform_keeps_what_members_had) {
   EXPECT_EQ(text_of(assign_uniform(input)), "a: 1.0 1.1 b: 1.3 1.4 c: 1.2 1.5");
 }
 
+TEST(Assignors, uniform_lets_any_member_keep_an_extra_partition) {
+  AssignorInput input = members({"b", "c"}, {kOrders}, 5, 0);
+  remember(input, assign_uniform(input));
+  input.members["a"].topics = {kOrders};
+  EXPECT_EQ(text_of(assign_uniform(input)), "a: 1.2 b: 1.0 1.1 c: 1.3 1.4");
+}
+
 TEST(Assignors, uniform_balances_different_wishes) {
   AssignorInput input = members({"a", "b"}, {kOrders, kBills}, 2, 4);
   input.members["c"].topics = {kBills};

@@ -3,9 +3,11 @@
 // data. Method: three of them and three brokers, on a network in memory, as in cluster_test.cc.
 #include <gtest/gtest.h>
 
+#include "broker/metadata/releases.h"
 #include "broker/metadata/topic_name.h"
 #include "broker/server/handlers/handlers.h"
 #include "broker/wire/messages/describe_quorum.h"
+#include "broker/wire/messages/update_features.h"
 #include "tests/broker/server/cluster_fixture.h"
 
 namespace faultline::server {
@@ -100,6 +102,41 @@ TEST(Cluster, a_broker_that_stops_before_it_finds_the_others_stays_clean) {
   cluster.stop(1);
   cluster.start(1);
   EXPECT_TRUE(cluster.was_clean(1));
+}
+
+TEST(Upgrades, wait_for_every_controller) {
+  TestCluster cluster(1, {}, 3);
+  const auto install = [&cluster](int16_t level) {
+    cluster.change_all([level](BrokerConfig& config) { config.metadata_version_max = level; });
+  };
+  const auto restart = [&cluster](int node) {
+    cluster.kill(node);
+    cluster.advance(seconds(10));
+    cluster.start(node);
+    cluster.advance(seconds(5));
+  };
+  const auto upgrade = [&cluster]() -> std::string {
+    wire::UpdateFeaturesRequest request;
+    request.feature_updates.push_back({"metadata.version", metadata::kMetadataVersionOf41});
+    const auto response = cluster.call(1, request);
+    if (!response) return "no answer";
+    return response->error_code == wire::KafkaError::kNone ? "done"
+                                                           : response->error_message.value_or("");
+  };
+  install(metadata::kMetadataVersionOf40);
+  cluster.start_all();
+  install(metadata::kMetadataVersionOf41);
+  for (const int node : {1, 2, 3}) restart(node);
+  cluster.kill(4);
+  cluster.advance(seconds(10));
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "Controller 4 does not answer", upgrade());
+  install(metadata::kMetadataVersionOf40);
+  cluster.start(4);
+  cluster.advance(seconds(5));
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "Controller 4 only supports versions 25", upgrade());
+  install(metadata::kMetadataVersionOf41);
+  restart(4);
+  EXPECT_EQ(upgrade(), "done");
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "broker/wire/messages/alter_share_group_offsets.h"
 #include "broker/wire/messages/delete_groups.h"
 #include "broker/wire/messages/describe_share_group_offsets.h"
+#include "broker/wire/messages/end_txn.h"
 #include "broker/wire/messages/incremental_alter_configs.h"
 #include "broker/wire/messages/read_share_group_state.h"
 #include "broker/wire/messages/share_acknowledge.h"
@@ -32,13 +33,15 @@ class ShareGroups : public BrokerTest {
     fetch("m0", 0);
     machine_.advance(seconds(1));
   }
-  void configure(const std::string& name, const std::string& value) {
+  void configure(const std::string& name, const std::string& value,
+                 KafkaError expected = KafkaError::kNone) {
     wire::IncrementalAlterConfigsRequest request;
     auto& resource = request.resources.emplace_back();
     resource.resource_type = kShareGroupResource;
     resource.resource_name = "g";
     resource.configs.push_back({name, 0, value});
-    ASSERT_EQ(client_->call(1, request).responses.at(0).error_code, KafkaError::kNone);
+    ASSERT_EQ(client_->call(1, request).responses.at(0).error_code, expected)
+        << name << "=" << value;
   }
   // Returns the id of the topic.
   Uuid join(const std::string& member, int32_t epoch = 0) {
@@ -53,7 +56,8 @@ class ShareGroups : public BrokerTest {
     EXPECT_EQ(response.assignment->topic_partitions.size(), 1u) << "several members share it";
     return response.assignment->topic_partitions.at(0).topic_id;
   }
-  wire::ShareFetchResponse fetch(const std::string& member, int32_t epoch, int32_t records = 1) {
+  wire::ShareFetchRequest share_request(const std::string& member, int32_t epoch,
+                                        int32_t records = 1) {
     wire::ShareFetchRequest request;
     request.group_id = "g";
     request.member_id = member;
@@ -61,7 +65,42 @@ class ShareGroups : public BrokerTest {
     request.max_records = records;
     request.share_acquire_mode = 1;  // no more than that
     if (epoch == 0) request.topics.push_back({topic_, {{0, {}}}});
-    return client_->call(2, request);
+    return request;
+  }
+  wire::ShareFetchResponse fetch(const std::string& member, int32_t epoch, int32_t records = 1) {
+    return client_->call(2, share_request(member, epoch, records));
+  }
+  // Returns the acquired offsets as "0-2 4-4 ".
+  static std::string acquired(const wire::ShareFetchResponse& response) {
+    std::string text;
+    for (const auto& topic : response.responses)
+      for (const auto& each : topic.partitions.at(0).acquired_records)
+        text += std::to_string(each.first_offset) + "-" + std::to_string(each.last_offset) + " ";
+    return text;
+  }
+  // Makes the following requests read a new topic "u".
+  void use_new_topic(int32_t partitions) {
+    make_topic("u", {{"retention.ms", "-1"}}, partitions);
+    topic_ = client_->call(12, metadata_request("u")).topics.at(0).topic_id;
+  }
+  // Writes one record in a transaction. Returns the request that ends it.
+  wire::EndTxnRequest write_in_transaction(const std::string& id, bool commits) {
+    find_coordinator(*client_, id, 1);
+    wire::InitProducerIdRequest init;
+    init.transactional_id = id;
+    init.transaction_timeout_ms = 60'000;
+    const auto producer = client_->call(5, init);
+    wire::EndTxnRequest end;
+    wire::BatchOptions options;
+    end.producer_id = options.producer_id = producer.producer_id;
+    end.producer_epoch = options.producer_epoch = producer.producer_epoch;
+    end.committed = commits;
+    options.base_sequence = 0;
+    options.transactional = true;
+    auto request = produce_request("t", make_batch({id}, 1000, options));
+    request.transactional_id = end.transactional_id = id;
+    EXPECT_EQ(only(client_->call(12, request)).error_code, KafkaError::kNone);
+    return end;
   }
   // Returns the offset that the member has acquired, or -1.
   int64_t take(const std::string& member, int32_t epoch = 0) {
@@ -132,6 +171,119 @@ TEST_F(ShareGroups, go_on_after_the_broker_was_killed) {
   join("m1", 1);
   EXPECT_EQ(fetch("m1", 2).error_code, KafkaError::kShareSessionNotFound);
   EXPECT_EQ(take("m1"), 1);
+}
+
+TEST_F(ShareGroups, deliver_a_record_alone_the_last_time_unless_the_rule_is_off) {
+  configure("share.delivery.count.limit", " 3");
+  const auto fail_once = [this] {
+    std::string offsets = acquired(fetch("m1", 0, 10));
+    fetch("m1", -1);
+    return offsets;
+  };
+  for (const char* expected : {"0-2 ", "0-2 ", "0-0 "}) EXPECT_EQ(fail_once(), expected);
+  machine_.config.cluster_rules.share.isolate_failing_records = false;
+  kill_and_start();
+  machine_.advance(seconds(1));
+  for (const char* expected : {"1-2 ", ""}) EXPECT_EQ(fail_once(), expected);
+}
+
+TEST_F(ShareGroups, read_their_partitions_in_turn) {
+  use_new_topic(2);
+  auto request = share_request("m1", 0);
+  request.topics.at(0).partitions = {{0, {}}, {1, {}}};
+  for (int32_t partition = 0; partition < 2; ++partition) {
+    auto produce = produce_request("u", make_batch(std::vector<std::string>(20, "x")));
+    produce.topic_data.at(0).partition_data.at(0).index = partition;
+    client_->call(12, produce);
+  }
+  int from_second = 0;
+  for (int32_t epoch = 0; epoch < 40; epoch += 2) {
+    request.share_session_epoch = epoch;
+    from_second += client_->call(2, request).responses.at(0).partitions.at(0).partition_index;
+    judge("m1", epoch + 1, 0, 4);  // uses up an epoch
+  }
+  EXPECT_NEAR(from_second, 10, 2);
+}
+
+TEST_F(ShareGroups, wait_for_min_bytes_until_max_wait) {
+  auto request = share_request("m1", 0, 10);
+  request.min_bytes = 1000;
+  request.max_wait_ms = 2000;
+  client_->post(2, request);
+  machine_.advance(milliseconds(1999));
+  EXPECT_FALSE(client_->receive());
+  machine_.advance(milliseconds(1));
+  EXPECT_EQ(acquired(client_->take<wire::ShareFetchRequest>(2)), "0-2 ");
+  request.share_session_epoch = 1;
+  client_->post(2, request);
+  TestClient producer(machine_);
+  for (int i = 0; i < 2; ++i) {
+    EXPECT_FALSE(client_->receive());
+    producer.call(12, produce_request("t", make_batch({std::string(600, 'x')})));
+  }
+  EXPECT_EQ(acquired(client_->take<wire::ShareFetchRequest>(2)), "3-3 4-4 ");
+}
+
+TEST_F(ShareGroups, skip_aborted_and_wait_for_open_transactions_if_they_read_committed) {
+  configure("share.isolation.level", "read_committed");
+  const auto first = write_in_transaction("at-3", false);
+  const auto second = write_in_transaction("at-4", true);
+  const auto third = write_in_transaction("at-5", false);
+  EXPECT_EQ(acquired(fetch("m1", 0, 10)), "0-2 ");
+  client_->call(5, first);
+  EXPECT_EQ(acquired(fetch("m1", 1, 10)), "");
+  client_->call(5, second);
+  client_->call(5, third);
+  EXPECT_EQ(acquired(fetch("m1", 2, 10)), "4-4 6-6 7-7 8-8 ") << "clients skip the three markers";
+  for (int32_t i = 0; i < 3; ++i) EXPECT_EQ(judge("m1", 3 + i, i, 1), KafkaError::kNone);
+  EXPECT_EQ(judge("m1", 6, 4, 1), KafkaError::kNone);
+  EXPECT_EQ(progress(), 6);
+}
+
+TEST_F(ShareGroups, can_begin_with_records_of_a_certain_age) {
+  for (const std::string wrong : {"", "P", "PT", "P1H", "PT-1S", "PT1S1M", "PT1.5H", "1h"})
+    configure("share.auto.offset.reset", "by_duration:" + wrong, KafkaError::kInvalidConfig);
+  configure("share.auto.offset.reset", "by_duration:P1DT1h1M1.5S");
+  use_new_topic(1);
+  const int64_t since_ms = machine_.env.clock.wall_now().to_ms() - 90'061'500;
+  for (const int64_t ms : {-1, 0, 1}) put("u", make_batch({"a"}, since_ms + ms));
+  EXPECT_EQ(take("m1"), 1);
+}
+
+TEST_F(ShareGroups, have_settings_within_the_bounds_of_the_broker) {
+  for (const metadata::ConfigDef& def : metadata::group_config_defs()) {
+    configure(std::string(def.name), std::string(def.default_value.value_or("")));
+    configure(std::string(def.name), "600000", KafkaError::kInvalidConfig);
+  }
+  configure("share.auto.offset.reset", "earliest");
+  configure("share.record.lock.duration.ms", "2000", KafkaError::kInvalidConfig);
+  machine_.config.configs["group.share.min.record.lock.duration.ms"] = "1000";
+  kill_and_start();
+  configure("share.record.lock.duration.ms", "2000");
+  machine_.config.configs.erase("group.share.min.record.lock.duration.ms");
+  kill_and_start();
+  configure("share.delivery.count.limit", "3");  // the stored duration is no obstacle
+  EXPECT_EQ(fetch("m1", 0).acquisition_lock_timeout_ms, 2000);
+}
+
+TEST_F(ShareGroups, obey_their_own_settings) {
+  configure("share.partition.max.record.locks", "100");
+  for (int i = 0; i < 2; ++i) put("t", make_batch(std::vector<std::string>(97, "x")));
+  EXPECT_EQ(acquired(fetch("m1", 0, 500)), "0-2 3-99 ");
+  EXPECT_EQ(judge("m1", 1, 0, 4), KafkaError::kNone);
+  configure("share.renew.acknowledge.enable", "FALSE");
+  EXPECT_EQ(judge("m1", 2, 0, 4), KafkaError::kInvalidRecordState);
+
+  configure("share.heartbeat.interval.ms", "6000");
+  configure("share.session.timeout.ms", "60000");
+  wire::ShareGroupHeartbeatRequest request;
+  request.group_id = "g";
+  request.member_id = "m3";
+  request.subscribed_topic_names = {"t"};
+  const auto response = client_->call(1, request);
+  EXPECT_EQ(response.heartbeat_interval_ms, 6000);
+  machine_.advance(seconds(55));
+  join("m3", response.member_epoch);
 }
 
 TEST_F(ShareGroups, sessions_have_consecutive_epochs) {

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "broker/share/core/failing_records.h"
 #include "broker/share/core/missing_records.h"
 
 namespace faultline::share {
@@ -51,6 +52,39 @@ TEST_F(RecordStatesTest, available_records_that_compaction_has_removed_are_archi
   for (Offset offset = 100; offset <= 106; ++offset)
     states += std::string(to_string(states_.at(offset).state)) + " ";
   EXPECT_EQ(states, "available archived archived available archived archived acquired ");
+}
+
+TEST_F(RecordStatesTest, a_bad_record_takes_no_good_ones_with_it) {
+  for (const Offset size : {1, 10, 100}) {
+    std::vector<OffsetRange> batches;
+    for (Offset first = 0; first < 100; first += size) batches.push_back({first, first + size - 1});
+    for (int16_t limit = 3; limit <= 25; ++limit) {
+      limits_ = {.deliveries_max = limit};
+      states_ = RecordStates(0);
+      std::vector<int64_t> polls;
+      int64_t accepted = 0;
+      while (states_.start() < 100) {
+        const std::vector<Acquired> got = take("a", isolate_failing(states_, limits_, batches));
+        ASSERT_FALSE(got.empty());
+        const Offset first = got.front().records.first;
+        const Offset last = got.back().records.last;
+        const bool fails = first <= 37 && 37 <= last;
+        ASSERT_TRUE(judge("a", first, last, fails ? Verdict::kRelease : Verdict::kAccept));
+        polls.push_back(last - first + 1);
+        if (!fails) accepted += polls.back();
+      }
+      EXPECT_EQ(accepted, 99) << size << " " << limit;
+      if (limit != 5) continue;
+      polls.resize(6);
+      EXPECT_EQ(polls, (std::vector<int64_t>{100, 100, 100, 50, 1, 1})) << "as with Kafka 4.4";
+    }
+  }
+}
+
+TEST_F(RecordStatesTest, failing_records_are_not_added_to_others) {
+  const RecordStates states(0, {{0, {4, RecordState::kAvailable, 1, {}, {}}},
+                                {5, {9, RecordState::kAvailable, 3, {}, {}}}});
+  EXPECT_EQ(isolate_failing(states, {}, {{0, 9}, {10, 19}}), (std::vector<OffsetRange>{{0, 4}}));
 }
 
 TEST_F(RecordStatesTest, finished_records_move_the_start) {

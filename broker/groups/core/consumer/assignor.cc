@@ -77,9 +77,13 @@ Target assign_uniform(const AssignorInput& input) {
   const auto total = static_cast<int32_t>(wanted.size());
   Share share{total / members, total % members};
   std::map<std::string, int32_t> room;
+  // The larger shares go first to members that would otherwise lose a partition (KAFKA-18688).
+  const auto is_wanted = [&wanted](const PartitionId& each) { return wanted.contains(each); };
+  for (const auto& [id, wish] : input.members)
+    if (std::ranges::count_if(wish.assigned, is_wanted) > share.each) room[id] = share.take();
   Target target;
   for (const auto& [id, wish] : input.members) {
-    room[id] = share.take();
+    if (!room.contains(id)) room[id] = share.take();
     for (const PartitionId& partition : wish.assigned) {
       if (!wanted.contains(partition)) continue;
       if (room[id] == 0) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace faultline::groups::share {
 namespace {
@@ -25,6 +26,7 @@ void fold(Group& group, const MemberEntry& entry) {
 
 void fold(Group& group, const TargetEpochEntry& entry) {
   group.target_epoch = entry.value ? entry.value->assignment_epoch : 0;
+  group.assigned_ms = entry.value ? entry.value->assignment_timestamp : 0;
 }
 
 void fold(Group& group, const TargetEntry& entry) {
@@ -46,6 +48,52 @@ void fold(Group& group, const CurrentEntry& entry) {
 void fold(Group& group, const StateEntry& entry) {
   group.started.clear();
   if (entry.value) group.started = consumer::to_set(entry.value->initialized_topics);
+}
+
+// A member while one set of partitions is shared out.
+struct Sharer {
+  const Partitions* before = nullptr;  // its last target; may be null
+  Partitions* target = nullptr;        // what it has of other sets
+  Partitions own;
+
+  std::pair<size_t, size_t> load() const { return {own.size(), target->size()}; }
+};
+
+// Takes the partition from the busiest members, or gives it to the idlest, until `wanted` read it.
+void set_readers(const PartitionId& partition, size_t wanted, std::vector<Sharer>& members) {
+  std::vector<Sharer*> readers;
+  std::vector<Sharer*> others;
+  for (Sharer& member : members)
+    (member.own.contains(partition) ? readers : others).push_back(&member);
+  while (readers.size() > wanted) {
+    const auto busiest = std::ranges::max_element(readers, {}, &Sharer::load);
+    (*busiest)->own.erase(partition);
+    readers.erase(busiest);
+  }
+  for (size_t count = readers.size(); count < wanted; ++count) {
+    const auto idlest = std::ranges::min_element(others, {}, &Sharer::load);
+    (*idlest)->own.insert(partition);
+    others.erase(idlest);
+  }
+}
+
+// Shares out partitions to which all these members subscribe.
+void share_out(const std::vector<PartitionId>& partitions, std::vector<Sharer> members) {
+  if (partitions.empty()) return;
+  for (Sharer& member : members)
+    for (const PartitionId& partition : partitions)
+      if (member.before != nullptr && member.before->contains(partition))
+        member.own.insert(partition);
+  const size_t readers = (members.size() + partitions.size() - 1) / partitions.size();
+  for (const PartitionId& partition : partitions) set_readers(partition, readers, members);
+  while (true) {
+    Partitions& most = std::ranges::max_element(members, {}, &Sharer::load)->own;
+    Partitions& fewest = std::ranges::min_element(members, {}, &Sharer::load)->own;
+    if (most.size() <= fewest.size() + 1) break;
+    const auto is_new = [&fewest](const PartitionId& each) { return !fewest.contains(each); };
+    fewest.insert(most.extract(std::ranges::find_if(most, is_new)));
+  }
+  for (Sharer& member : members) member.target->merge(member.own);
 }
 
 }  // namespace
@@ -79,21 +127,26 @@ Records tombstones(const Group& group) {
 std::map<std::string, Partitions> assign(const Group& group, const consumer::Topics& topics) {
   std::map<std::string, Partitions> target;
   for (const auto& [id, member] : group.members) target[id];
-  size_t next = 0;  // so that the first member does not get the first partition of every topic
-  for (const std::string& name : group.topics()) {
-    const std::optional<consumer::KnownTopic> topic = topics.find(name);
-    if (!topic || topic->partitions == 0) continue;
-    std::vector<std::string> readers;
-    for (const auto& [id, member] : group.members)
-      if (std::ranges::find(member.about.subscribed_topic_names, name) !=
-          member.about.subscribed_topic_names.end())
-        readers.push_back(id);
-    const size_t partitions = static_cast<size_t>(topic->partitions);
-    const size_t pairs = std::max(partitions, readers.size());
-    for (size_t i = 0; i < pairs; ++i)
-      target[readers[(next + i) % readers.size()]].insert(
-          {topic->id, static_cast<int32_t>(i % partitions)});
-    next += pairs;
+  const std::set<std::string> names = group.topics();
+  const auto subscribers = [&](const std::string& name) {
+    std::vector<Sharer> members;
+    for (const auto& [id, member] : group.members) {
+      if (std::ranges::count(member.about.subscribed_topic_names, name) == 0) continue;
+      const auto before = group.target.find(id);
+      members.push_back(
+          {before == group.target.end() ? nullptr : &before->second, &target[id], {}});
+    }
+    return members;
+  };
+  const bool are_equal = std::ranges::all_of(names, [&](const std::string& name) {
+    return subscribers(name).size() == group.members.size();
+  });
+  std::vector<PartitionId> partitions;
+  for (const std::string& name : names) {
+    const consumer::KnownTopic topic = topics.find(name).value_or(consumer::KnownTopic());
+    for (int32_t i = 0; i < topic.partitions; ++i) partitions.push_back({topic.id, i});
+    if (!are_equal || name == *names.rbegin())
+      share_out(std::exchange(partitions, {}), subscribers(name));
   }
   return target;
 }

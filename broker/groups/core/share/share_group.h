@@ -51,6 +51,7 @@ struct Group {
   int32_t epoch = 0;  // raised whenever members, subscriptions or topics change
   int64_t metadata_hash = 0;
   int32_t target_epoch = 0;  // the epoch that `target` was computed for
+  int64_t assigned_ms = 0;   // when that was; 0: unknown
   std::map<std::string, Member> members;
   std::map<std::string, Partitions> target;  // by member
   Partitions started;                        // all that any member has ever been assigned
@@ -64,8 +65,10 @@ void apply(Group& group, const Record& record);
 // Returns the records that delete the whole group.
 Records tombstones(const Group& group);
 
-// Shares the partitions out: each has a reader, and members have equal numbers, give or take one
-// for each topic. With more members than partitions, several read the same one.
+// Shares the partitions out, like Kafka's `simple` assignor. All partitions have the same number of
+// readers: the smallest that gives every member a partition. Members have equal numbers, give or
+// take one, and keep what they had as far as possible. If their subscriptions differ, this holds
+// for each topic by itself.
 std::map<std::string, Partitions> assign(const Group& group, const consumer::Topics& topics);
 
 }  // namespace faultline::groups::share

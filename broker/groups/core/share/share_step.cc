@@ -40,12 +40,19 @@ void note_started(Group& group, const consumer::Topics& topics, Partitions start
   put(group, records, StateEntry{{group.id}, std::move(value)});
 }
 
-// Raises the epoch, and assigns the partitions again.
-void reassign(Group& group, const consumer::Topics& topics, Records& records) {
+void raise_epoch(Group& group, const consumer::Topics& topics, Records& records) {
   put(group, records,
       GroupEntry{{group.id},
                  wire::ShareGroupMetadataValue{group.epoch + 1, metadata_hash(group, topics)}});
-  for (const auto& [id, partitions] : assign(group, topics)) {
+}
+
+// Assigns the partitions again if the group has changed, at most once per interval (KIP-1263).
+void reassign(Group& group, const Context& context, Records& records) {
+  const int64_t age_ms = context.wall_ms - group.assigned_ms;
+  const bool is_early = !context.assign_at_once && group.assigned_ms != 0 && age_ms >= 0 &&
+                        age_ms < context.config.assignment_interval.to_ms();
+  if (group.target_epoch == group.epoch || is_early) return;
+  for (const auto& [id, partitions] : assign(group, context.topics)) {
     const auto known = group.target.find(id);
     if (known != group.target.end() && known->second == partitions) continue;
     wire::ShareGroupTargetAssignmentMemberValue value;
@@ -55,22 +62,22 @@ void reassign(Group& group, const consumer::Topics& topics, Records& records) {
     put(group, records, TargetEntry{{group.id, id}, std::move(value)});
   }
   put(group, records,
-      TargetEpochEntry{
-          {group.id},
-          wire::ShareGroupTargetAssignmentMetadataValue{.assignment_epoch = group.epoch}});
+      TargetEpochEntry{{group.id},
+                       wire::ShareGroupTargetAssignmentMetadataValue{
+                           group.epoch, context.assign_at_once ? 0 : context.wall_ms}});
   Partitions assigned;
   for (const auto& [id, partitions] : group.target)
     assigned.insert(partitions.begin(), partitions.end());
-  note_started(group, topics, std::move(assigned), records);
+  note_started(group, context.topics, std::move(assigned), records);
 }
 
 // Gives the member its target. Nobody has to release anything first.
 void settle(Group& group, const std::string& id, Records& records) {
   const Member& member = group.members.at(id);
-  const Partitions& target = group.target[id];
-  if (member.epoch == group.epoch && member.assigned == target) return;
+  const Partitions target = group.target.contains(id) ? group.target.at(id) : Partitions();
+  if (member.epoch == group.target_epoch && member.assigned == target) return;
   wire::ShareGroupCurrentMemberAssignmentValue value;
-  value.member_epoch = group.epoch;
+  value.member_epoch = group.target_epoch;
   value.previous_member_epoch = member.epoch;
   value.assigned_partitions =
       consumer::to_stored<wire::ShareGroupCurrentMemberAssignmentValue::TopicPartitions>(target);
@@ -126,27 +133,28 @@ Records start(Group& group, const consumer::Topics& topics, Partitions partition
   return records;
 }
 
-Records remove(Group& group, const consumer::Topics& topics, const std::string& member_id) {
+Records remove(Group& group, const Context& context, const std::string& member_id) {
   Records records;
   if (!group.members.contains(member_id)) return records;
   const std::string id = member_id;  // a copy: the argument may be part of the group
   put(group, records, CurrentEntry{{group.id, id}, {}});
   put(group, records, TargetEntry{{group.id, id}, {}});
   put(group, records, MemberEntry{{group.id, id}, {}});
-  reassign(group, topics, records);
+  raise_epoch(group, context.topics, records);
+  reassign(group, context, records);
   return records;
 }
 
-Effects heartbeat(Group& group, const ShareConfig& config, const consumer::Topics& topics,
-                  const consumer::Caller& caller, const Request& request) {
+Effects heartbeat(Group& group, const Context& context, const consumer::Caller& caller,
+                  const Request& request) {
   Effects effects;
-  if (std::optional<Response> refusal = check(group, config, request)) {
+  if (std::optional<Response> refusal = check(group, context.config, request)) {
     effects.response = std::move(*refusal);
     return effects;
   }
   effects.response.member_id = request.member_id;
   if (request.member_epoch < 0) {
-    effects.records = remove(group, topics, request.member_id);
+    effects.records = remove(group, context, request.member_id);
     effects.response.member_epoch = request.member_epoch;
     effects.has_left = true;
     return effects;
@@ -165,13 +173,15 @@ Effects heartbeat(Group& group, const ShareConfig& config, const consumer::Topic
   const bool has_other_wishes = about.subscribed_topic_names != before.about.subscribed_topic_names;
   if (is_new || about != before.about)
     put(group, effects.records, MemberEntry{{group.id, request.member_id}, about});
-  if (is_new || has_other_wishes || metadata_hash(group, topics) != group.metadata_hash)
-    reassign(group, topics, effects.records);
+  if (is_new || has_other_wishes || metadata_hash(group, context.topics) != group.metadata_hash)
+    raise_epoch(group, context.topics, effects.records);
+  reassign(group, context, effects.records);
   settle(group, request.member_id, effects.records);
 
   const Member& now = group.members.at(request.member_id);
   effects.response.member_epoch = now.epoch;
-  effects.response.heartbeat_interval_ms = static_cast<int32_t>(config.heartbeat_interval.to_ms());
+  effects.response.heartbeat_interval_ms =
+      static_cast<int32_t>(context.config.heartbeat_interval.to_ms());
   // A member with an older epoch may have lost the response that contained its assignment.
   const bool is_behind = request.member_epoch != now.epoch;
   if (is_behind || request.subscribed_topic_names || now.assigned != before.assigned) {
