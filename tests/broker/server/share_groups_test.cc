@@ -234,9 +234,11 @@ TEST_F(ShareGroups, skip_aborted_and_wait_for_open_transactions_if_they_read_com
   EXPECT_EQ(acquired(fetch("m1", 1, 10)), "");
   client_->call(5, second);
   client_->call(5, third);
-  EXPECT_EQ(acquired(fetch("m1", 2, 10)), "4-4 6-6 7-7 8-8 ") << "clients skip the three markers";
-  for (int32_t i = 0; i < 3; ++i) EXPECT_EQ(judge("m1", 3 + i, i, 1), KafkaError::kNone);
-  EXPECT_EQ(judge("m1", 6, 4, 1), KafkaError::kNone);
+  std::string offsets;  // a read ends with its segment, and the first marker begins a new one
+  for (int32_t epoch = 2; epoch < 5; ++epoch) offsets += acquired(fetch("m1", epoch, 10));
+  EXPECT_EQ(offsets, "4-4 6-6 7-7 8-8 ") << "clients skip the three markers";
+  for (int32_t i = 0; i < 3; ++i) EXPECT_EQ(judge("m1", 5 + i, i, 1), KafkaError::kNone);
+  EXPECT_EQ(judge("m1", 8, 4, 1), KafkaError::kNone);
   EXPECT_EQ(progress(), 6);
 }
 
