@@ -39,6 +39,11 @@ run_clients() {
     install_jars Spark tests/clients/engines/spark.pom.xml spark
   fi
   install kcat
+  # Debian's package would start a service, so a machine without PostgreSQL gets that of conda-forge.
+  if ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null && command -v micromamba >/dev/null; then
+    [[ -d build/postgresql ]] || micromamba create -q -y -p "$PWD/build/postgresql" -c conda-forge postgresql
+    PATH=$PATH:$PWD/build/postgresql/bin
+  fi
   install_clients
   npm_ci tests/clients/kafkajs build/clients/kafkajs
   npm_ci tests/clients/jest build/clients/jest

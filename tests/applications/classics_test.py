@@ -46,7 +46,7 @@ class Classics(unittest.TestCase):
 
     @unittest.skipIf(why_no_postgresql(), why_no_postgresql())
     def test_repeated_work(self):
-        self.twins("repeated_work", "charged twice", " --app db=../services/postgres.sh")
+        self.twins("repeated_work", "charged twice", " --app db=./postgres.sh")
 
     def test_no_flush(self):
         self.twins("no_flush", "never exported")

@@ -17,14 +17,16 @@ constexpr size_t kTimesMax = 64;
 
 // Each kind of place gets about the same share of the faults, however often it is passed. So a
 // single passage of a rare kind is the most likely.
-bool ProgramPlaces::draws(const Program& program, const Kind& kind, uint32_t fault) const {
+bool ProgramPlaces::draws(const Program& program, const std::string& place, uint32_t fault) const {
+  const Kind& kind = program.kinds.at(place);
   const Instant now = world_.kernel().now();
   const int64_t recent = std::ranges::count_if(program.kinds, [&](const auto& each) {
     return each.second.count > 0 && now - each.second.last < kRecent;
   });
   const Duration gap = kind.count == 0 ? kRare : std::min(now - kind.last, kRare);
+  // Not keyed by the time, so that a slightly slower program is struck at the same place.
   Draws dice(world_.kernel().seed(), stream_id("fault.place"),
-             mix(fault, static_cast<uint64_t>(now.ns), stream_id(program.last), kind.count));
+             mix(fault, stream_id(place), kind.count, 0));
   return dice.between(1, kRare.ns * (recent + 2)) <= gap.ns;
 }
 
@@ -37,7 +39,7 @@ bool ProgramPlaces::pass(NodeId node, const std::string& effect, bool is_after) 
   if (!is_after && !program.last.empty()) where = program.last + ", " + place;
   const bool strikes = world_.strike(node, where, [&](const sim::PlannedFault& fault) {
     return fault.place == place ||
-           (fault.place == Fault::kAnyPlace && draws(program, kind, fault.id));
+           (fault.place == Fault::kAnyPlace && draws(program, place, fault.id));
   });
   kind.last = world_.kernel().now();
   if (kind.count++ % kind.stride == 0) kind.times.push_back(kind.last);

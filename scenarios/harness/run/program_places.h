@@ -36,7 +36,7 @@ class ProgramPlaces {
     std::string last;  // the place after the latest effect of the present process
   };
 
-  bool draws(const Program& program, const Kind& kind, uint32_t fault) const;
+  bool draws(const Program& program, const std::string& place, uint32_t fault) const;
 
   sim::World& world_;
   std::map<NodeId, Program> programs_;

@@ -3,7 +3,7 @@
 # PostgreSQL with a database that accepts all clients, and that survives kills and power losses.
 set -e
 # It refuses to run as root. In a user namespace, root has another id.
-[ "$(id -u)" != 0 ] || exec unshare --user "$0"
+[ "$(id -u)" != 0 ] || exec unshare --user --ipc "$0"
 for programs in /usr/lib/postgresql/*/bin; do PATH=$PATH:$programs; done  # Debian's
 if [ ! -d /tmp/data ]; then
   rm -rf /tmp/new  # left by a kill during initdb
