@@ -68,7 +68,12 @@ std::expected<void, Exit> permit_brokers(scenarios::Scenario& scenario, const Co
     return refuse(console, fmt::format("cluster.software is a program of this machine: {}\n"
                                        "  --allow-commands lets it start",
                                        software));
-  if (scenario.host == nullptr) scenario.host = host_here(!is_release);
+  const std::vector<std::string> guarded = scenarios::guarded_settings(scenario.cluster);
+  if (!guarded.empty() && !rights.allow_commands)
+    return refuse(console, fmt::format("cluster.config.{} names a class, a path or a command\n"
+                                       "  --allow-commands permits it",
+                                       guarded.front()));
+  if (scenario.host == nullptr) scenario.host = host_here(!is_release || rights.allow_commands);
   if (scenario.host == nullptr)
     return refuse(console, why_no_host("a real broker (--brokers, cluster.software)"));
   for (const sim::BrokerRelease release : scenarios::releases_of(scenario)) {
@@ -102,7 +107,9 @@ std::string apps_again(const Console& console) {
 std::string permission_for(const scenarios::Scenario& scenario) {
   const bool has_brokers = !scenario.cluster.has_own_brokers() &&
                            !scenarios::is_kafka_release(scenario.cluster.software);
-  return scenarios::has_applications(scenario) || has_brokers ? " --allow-commands" : "";
+  const bool has_settings = !scenarios::guarded_settings(scenario.cluster).empty();
+  return scenarios::has_applications(scenario) || has_brokers || has_settings ? " --allow-commands"
+                                                                              : "";
 }
 
 const scenarios::ApplicationHost* permitted_host(const Console& console) {

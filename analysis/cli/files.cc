@@ -8,6 +8,7 @@
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/software.h"
 
 namespace faultline::cli {
 
@@ -54,6 +55,12 @@ std::expected<scenarios::Scenario, Exit> load_scenario(const std::string& path,
   for (const std::string& set : sets) overrides->push_back(scenarios::parse_override(set));
   auto outcome = scenarios::parse_scenario(text, path, *overrides,
                                            plan.empty() ? nullptr : &plan_text, read_file);
+  if (console.applications.allow_commands)
+    std::erase_if(outcome.diagnostics,
+                  [](const auto& each) { return each.message == scenarios::kGuardedWarning; });
+  else
+    for (const std::string& name : scenarios::guarded_settings(outcome.scenario.cluster))
+      outcome.scenario.cluster.config.erase(name);
   console.complain(outcome.to_string());
   if (!outcome.ok()) return std::unexpected(Exit::kBadUsage);
   return with_applications(std::move(outcome.scenario), console);

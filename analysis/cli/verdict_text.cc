@@ -101,6 +101,14 @@ std::string excused_text(const check::CheckReport& report) {
   return text;
 }
 
+// Returns why real brokers did not become ready, or an empty string.
+std::string start_failure_of(const scenarios::RunResult& result) {
+  constexpr std::string_view kSetUp = "set-up: ";
+  const bool has_failed =
+      !result.played.cluster.has_own_brokers() && result.stopped_because.starts_with(kSetUp);
+  return has_failed ? result.stopped_because.substr(kSetUp.size()) : std::string();
+}
+
 // Lists the requests that failed on demand. `--json` lists all.
 std::string failed_requests_text(const scenarios::RunResult& result) {
   constexpr size_t kShown = 10;
@@ -145,9 +153,14 @@ std::string outcome_text(const report::OutcomeLines& lines, const Console& conso
 
 std::string verdict_text(const std::string& scenario, const scenarios::RunResult& result,
                          const Console& console) {
-  return outcome_text(report::outcome_of(result.report), console) +
-         fmt::format("{}  {}  seed {}  fingerprint {}\n", console.styled(Style::kBold, "RUN     "),
-                     scenario, result.seed, result.recorder->fingerprint().to_string());
+  const std::string failure = start_failure_of(result);
+  const std::string outcome =
+      failure.empty() ? outcome_text(report::outcome_of(result.report), console)
+                      : fmt::format("{}  {}\n  --app-output - prints all that the brokers wrote\n",
+                                    console.styled(Style::kBold, "STOPPED "), failure);
+  return outcome + fmt::format("{}  {}  seed {}  fingerprint {}\n",
+                               console.styled(Style::kBold, "RUN     "), scenario, result.seed,
+                               result.recorder->fingerprint().to_string());
 }
 
 std::string account_text(const check::Account& account, const Console& console) {
@@ -176,7 +189,7 @@ std::string run_text(const scenarios::Scenario& scenario, const scenarios::RunRe
                      const Console& console, bool is_verbose) {
   const check::CheckReport& report = result.report;
   std::string text;
-  if (!result.stopped_because.empty())
+  if (!result.stopped_because.empty() && start_failure_of(result).empty())
     text += fmt::format("  stopped   {}\n", result.stopped_because);
   if (report.offsets_reused > 0)
     text +=

@@ -38,21 +38,6 @@ constexpr const char* kGuestJars = "/tmp/kafka";
 // The log cleaner's default buffer of 128 MB does not fit into the heap.
 constexpr const char* kSmallBuffers = "log.cleaner.dedupe.buffer.size=2097152\n";
 
-constexpr const char* kLogSettings = R"(appender.out.type=Console
-appender.out.name=out
-appender.out.layout.type=PatternLayout
-appender.out.layout.pattern=%p %c{1} %m%n
-rootLogger.level=WARN
-rootLogger.appenderRef.out.ref=out
-)";
-
-// For Kafka 3, which logs with reload4j.
-constexpr const char* kOldLogSettings = R"(log4j.rootLogger=WARN, out
-log4j.appender.out=org.apache.log4j.ConsoleAppender
-log4j.appender.out.layout=org.apache.log4j.PatternLayout
-log4j.appender.out.layout.ConversionPattern=%p %c{1} %m%n
-)";
-
 constexpr const char* kFormatSettings = R"(process.roles=broker,controller
 node.id=1
 controller.quorum.voters=1@localhost:9093
@@ -156,7 +141,6 @@ scenarios::BrokerSoftware unprepared(const KafkaRelease& release) {
       .words = java_command(release.java, kGuestHeapMb, class_path(release)),
       .mounts = {{kGuestJars, release.jars}},
       .defaults = kSmallBuffers,
-      .files = {{"log4j2.properties", kLogSettings}, {"log4j.properties", kOldLogSettings}},
       .bootstrap = {}};
   for (const char* word : {"-XX:-UsePerfData", "-XX:-UseDynamicNumberOfCompilerThreads",
                            "-Dlog4j2.configurationFile=/tmp/log4j2.properties",
@@ -218,7 +202,6 @@ Result<scenarios::BrokerSoftware> find_guest_software(const std::string& softwar
                                      .mounts = {},
                                      .has_environment = true,
                                      .defaults = {},
-                                     .files = {},
                                      .bootstrap = {}};
   static std::map<std::string, Result<scenarios::BrokerSoftware>> prepared;
   auto found = prepared.find(software);

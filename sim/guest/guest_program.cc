@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include <fcntl.h>
 #include <signal.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -64,6 +65,24 @@ bool asks_about_path(int64_t call) {
 // A thread that asks this often in a row probably waits for a file that another one creates.
 constexpr int kPathQuestionsMax = 1000;
 
+// Returns which argument is a path that the call may create or delete.
+std::optional<size_t> changed_path_of(const SystemCall& call) {
+  switch (call.number) {
+    case SYS_open: return (call.args[1] & O_CREAT) != 0 ? std::optional<size_t>(0) : std::nullopt;
+    case SYS_openat: return (call.args[2] & O_CREAT) != 0 ? std::optional<size_t>(1) : std::nullopt;
+    case SYS_creat:
+    case SYS_mkdir:
+    case SYS_rmdir:
+    case SYS_rename:
+    case SYS_unlink: return 0;
+    case SYS_mkdirat:
+    case SYS_renameat:
+    case SYS_renameat2:
+    case SYS_unlinkat: return 1;
+    default: return std::nullopt;
+  }
+}
+
 int exit_code_of(int status) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : kFirstSignal + WTERMSIG(status);
 }
@@ -96,8 +115,9 @@ class GuestProgram final : public sim::Program {
     }
   }
 
-  void request_stop() override {
-    if (system_ && !end_) send_signal(system_->processes.main(), nullptr, SIGTERM);
+  void request_stop() override { send(SIGTERM); }
+  void send(int signal) {
+    if (system_ && !end_) send_signal(system_->processes.main(), nullptr, signal);
   }
 
  private:
@@ -115,10 +135,28 @@ class GuestProgram final : public sim::Program {
       first.process.descriptors.set(descriptor, system_->files.add(std::move(file)), false);
     };
     open(0, std::make_unique<TextFile>(std::string()));
-    open(1, std::make_unique<OutputFile>(system_->printer.output()));
-    open(2, std::make_unique<OutputFile>(system_->printer.errors()));
+    open(1, std::make_unique<OutputFile>(observed(system_->printer.output())));
+    open(2, std::make_unique<OutputFile>(observed(system_->printer.errors())));
     scope_.spawn(live(&first));
     return {};
+  }
+
+  std::function<void(std::string_view)> observed(
+      std::function<void(std::string_view)> print) const {
+    return [this, print = std::move(print)](std::string_view text) {
+      if (options_.on_printed) options_.on_printed(text);
+      print(text);
+    };
+  }
+
+  // Returns the result of the call, which is complete if it has changed a name.
+  int64_t report_files(Caller& caller, int64_t result) const {
+    const std::optional<size_t> path =
+        options_.on_name_changed ? changed_path_of(caller.call()) : std::nullopt;
+    if (path && result == kKernelDoesIt) result = caller.perform(caller.call());
+    if (path && result >= 0) options_.on_name_changed(caller.memory().text(caller.arg(*path)));
+    if (result == -EMFILE && options_.on_no_descriptor) options_.on_no_descriptor();
+    return result;
   }
 
   void end(int code, std::string reason) {
@@ -166,6 +204,7 @@ class GuestProgram final : public sim::Program {
       result = call.answer(caller);
     else
       result = system_->refuse(std::string(call.name), std::string(call.advice));
+    result = report_files(caller, result);
     if (system_->course.lists_calls()) list_call(*thread, call, result);
     thread->keeps_turn = caller.keeps_turn;
     if (!thread->keeps_turn)
@@ -228,6 +267,10 @@ class GuestProgram final : public sim::Program {
 std::unique_ptr<sim::Program> make_guest_program(Env& env, Options options,
                                                  std::unique_ptr<GuestObserver> observer) {
   return std::make_unique<GuestProgram>(env, std::move(options), std::move(observer));
+}
+
+void signal_guest(sim::Program& program, int signal) {
+  static_cast<GuestProgram&>(program).send(signal);
 }
 
 }  // namespace faultline::guest

@@ -17,4 +17,7 @@ namespace faultline::guest {
 std::unique_ptr<sim::Program> make_guest_program(Env& env, Options options,
                                                  std::unique_ptr<GuestObserver> observer);
 
+// Sends a signal to the first process of a program that make_guest_program() has returned.
+void signal_guest(sim::Program& program, int signal);
+
 }  // namespace faultline::guest

@@ -214,6 +214,7 @@ void World::replace_dead(Active& active, Machine& machine) {
   PowerLossRules rules = disk.core().config().power_loss;
   disk.power_lost(active.fault.id, rules);
   active.bytes += disk.replace(is_first ? "disk_replaced" : "disk_lost");
+  if (machine.real_files != nullptr) active.bytes += machine.real_files->replace_dead(disk);
   machine.has_new_disk |= is_first;  // which has the metadata
   start_at(kernel_.now(), active, machine);
 }

@@ -37,6 +37,8 @@ class RealFiles {
   // `fault` keys the random choices.
   virtual uint64_t lose_power(uint64_t fault, const PowerLossRules& rules) = 0;
   virtual uint64_t replace_disk() = 0;
+  // Replaces only this disk of the machine.
+  virtual uint64_t replace_dead(const SimDisk&) { return replace_disk(); }
 };
 
 class Machine {

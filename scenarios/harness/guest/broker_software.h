@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <string>
 #include <vector>
 
@@ -12,9 +11,8 @@
 
 namespace faultline::scenarios {
 
-// Where such a broker finds its configuration (server.properties) and its formatted log directory.
+// Where such a broker finds its configuration (server.properties).
 inline constexpr const char* kBrokerProperties = "/tmp/server.properties";
-inline constexpr const char* kBrokerData = "/tmp/data";
 
 struct BrokerSoftware {
   std::string name;                // "Apache Kafka 4.1.0, Java 17.0.15"
@@ -23,7 +21,6 @@ struct BrokerSoftware {
   // Whether it sees the variables of the user. Others run alike for every user.
   bool has_environment = false;
   std::string defaults;  // lines of server.properties, which the scenario can override
-  std::map<std::string, std::string> files;  // names and contents of further files in its /tmp
   // Contents of bootstrap.checkpoint, with which Kafka's formatting tool sets the features of a new
   // cluster. Empty: the broker has defaults.
   std::string bootstrap;

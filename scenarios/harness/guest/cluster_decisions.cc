@@ -7,8 +7,13 @@
 
 namespace faultline::scenarios {
 
-ClusterDecisions::ClusterDecisions(std::vector<int32_t> controllers) {
-  for (const int32_t node : controllers) ends_[node] = 0;
+ClusterDecisions::ClusterDecisions(std::vector<int32_t> controllers)
+    : voters_(std::move(controllers)) {}
+
+void ClusterDecisions::set_voters(Offset offset, LeaderEpoch epoch, std::vector<int32_t> voters) {
+  if (voters.empty() || std::pair(epoch, offset) < voters_since_) return;
+  voters_since_ = {epoch, offset};
+  voters_ = std::move(voters);
 }
 
 void ClusterDecisions::add(Offset offset, LeaderEpoch epoch, history::PartitionDecided decision) {
@@ -18,11 +23,9 @@ void ClusterDecisions::add(Offset offset, LeaderEpoch epoch, history::PartitionD
 }
 
 std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, Offset end) {
-  const auto controller = ends_.find(node);
-  if (controller == ends_.end()) return {};
-  controller->second = end;
+  ends_[node] = end;
   std::vector<Offset> ends;
-  for (const auto& [id, each] : ends_) ends.push_back(each);
+  for (const int32_t voter : voters_) ends.push_back(ends_[voter]);
   std::ranges::sort(ends, std::greater());
   committed_end_ = std::max(committed_end_, ends[ends.size() / 2]);
   std::vector<history::PartitionDecided> committed;

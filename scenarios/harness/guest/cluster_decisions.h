@@ -22,6 +22,8 @@ class ClusterDecisions {
 
   // A copy of the log has this decision at `offset`, written by the controller of `epoch`.
   void add(Offset offset, LeaderEpoch epoch, history::PartitionDecided decision);
+  // A copy of the log lists these voters at `offset` (KIP-853). The latest list applies at once.
+  void set_voters(Offset offset, LeaderEpoch epoch, std::vector<int32_t> voters);
   // The copy of this node now ends at `end`. Returns the decisions that are committed since the
   // last call, in order.
   std::vector<history::PartitionDecided> advance(int32_t node, Offset end);
@@ -37,7 +39,9 @@ class ClusterDecisions {
     history::PartitionDecided decision;
   };
 
-  std::map<int32_t, Offset> ends_;  // of the controllers' copies
+  std::vector<int32_t> voters_;
+  std::pair<LeaderEpoch, Offset> voters_since_{-1, -1};
+  std::map<int32_t, Offset> ends_;  // of the copies, by node
   Offset committed_end_ = 0;
   std::map<Offset, Pending> pending_;
   std::map<TopicPartition, std::vector<int32_t>> in_sync_;

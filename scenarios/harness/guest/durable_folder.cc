@@ -58,9 +58,11 @@ DurableFolder::Names DurableFolder::present_names() const {
 void DurableFolder::commit_names() {
   std::error_code ignored;
   Names now = present_names();
+  std::set<uint64_t> linked;
+  for (const auto& [path, name] : names_) linked.insert(name.file);
   std::set<uint64_t> used;
   for (const auto& [path, name] : now)
-    if (name.file != 0 && used.insert(name.file).second && !fs::exists(link_to(name.file), ignored))
+    if (name.file != 0 && used.insert(name.file).second && !linked.contains(name.file))
       fs::create_hard_link(folder_ + "/" + path, link_to(name.file), ignored);
   for (const auto& [path, name] : names_) {
     if (name.file == 0 || used.contains(name.file)) continue;
@@ -235,14 +237,14 @@ uint64_t DurableFolder::report_loss(uint64_t fault, const Names& before,
   return bytes;
 }
 
-uint64_t DurableFolder::replace_disk() {
+uint64_t DurableFolder::wipe(const std::string& why) {
   uint64_t bytes = 0;
   for (const auto& [path, name] : present_names()) {
     const int64_t size = name.file == 0 ? 0 : end_of_data(folder_ + "/" + path);
     if (size == 0) continue;
     bytes += static_cast<uint64_t>(size);
     emit(machine_.node.probe(), stream_id(path),
-         history::DiskDamaged{.path = path, .offset = 0, .length = size, .why = "disk_replaced"});
+         history::DiskDamaged{.path = path, .offset = 0, .length = size, .why = why});
   }
   clear_folder(folder_);
   clear_folder(copies_);

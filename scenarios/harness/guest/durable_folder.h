@@ -47,7 +47,9 @@ class DurableFolder final : public sim::RealFiles {
   void written(const std::string& path, int64_t offset, int64_t size);
 
   uint64_t lose_power(uint64_t fault, const sim::PowerLossRules& rules) override;
-  uint64_t replace_disk() override;
+  uint64_t replace_disk() override { return wipe("disk_replaced"); }
+  // Deletes all files. `why` is recorded in the events.
+  uint64_t wipe(const std::string& why);
 
  private:
   struct Name {

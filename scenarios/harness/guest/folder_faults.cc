@@ -38,7 +38,7 @@ Instant FolderFaults::now() const { return machine_.node.processor().kernel().no
 const DiskFaultSpec* FolderFaults::find_stall(const std::string& path) const {
   const std::string name = files_.name_of(path);
   if (name.empty()) return nullptr;
-  return machine_.disk.core().faults().find_active(DiskFaultKind::kStall, name, now());
+  return disk_.core().faults().find_active(DiskFaultKind::kStall, name, now());
 }
 
 Duration FolderFaults::stall(const std::string& path) const {
@@ -49,13 +49,13 @@ Duration FolderFaults::stall(const std::string& path) const {
 void FolderFaults::count_stalled(const std::string& path, int64_t size) {
   const DiskFaultSpec* const stall = find_stall(path);
   if (stall == nullptr) return;
-  sim::DiskFaults& faults = machine_.disk.core().faults();
+  sim::DiskFaults& faults = disk_.core().faults();
   faults.count_hits(stall->id, 1);
   faults.count_observed(stall->id, static_cast<uint64_t>(size));
 }
 
 Duration FolderFaults::sync_time(const std::string& path, Duration usual) {
-  sim::DiskFaults& faults = machine_.disk.core().faults();
+  sim::DiskFaults& faults = disk_.core().faults();
   const std::string name = faults.has_any() ? files_.name_of(path) : std::string();
   const DiskFaultSpec* const slow =
       name.empty() ? nullptr : faults.find_active(DiskFaultKind::kSlow, name, now());
@@ -66,12 +66,14 @@ Duration FolderFaults::sync_time(const std::string& path, Duration usual) {
 }
 
 int64_t FolderFaults::complete(Operation operation, const std::string& path, int64_t size) {
-  sim::DiskFaults& faults = machine_.disk.core().faults();
+  sim::DiskFaults& faults = disk_.core().faults();
   const std::string name = faults.has_any() ? files_.name_of(path) : std::string();
   if (name.empty()) return size;
   const sim::DiskFaults::Subject subject{
       .file = stream_id(name), .path = name, .number = ++operations_, .time = now()};
-  if (const DiskFaultSpec* const fault = faults.strike(error_of(operation), subject)) {
+  const DiskFaultSpec* fault = faults.strike(DiskFaultKind::kDeath, subject);
+  if (fault == nullptr) fault = faults.strike(error_of(operation), subject);
+  if (fault != nullptr) {
     const bool is_sync = operation == Operation::kSync;
     report(*fault, operation, name, is_sync ? files_.forget_unsynced(path) : size, ErrorCode::kIo);
     return -EIO;
@@ -90,7 +92,7 @@ int64_t FolderFaults::complete(Operation operation, const std::string& path, int
 
 void FolderFaults::report(const DiskFaultSpec& fault, Operation operation, const std::string& name,
                           int64_t bytes, ErrorCode error) {
-  machine_.disk.core().faults().count_observed(fault.id, static_cast<uint64_t>(bytes));
+  disk_.core().faults().count_observed(fault.id, static_cast<uint64_t>(bytes));
   emit(machine_.node.probe(), stream_id(name),
        sim::DiskFailed{.action = name_of(operation),
                        .error = std::string(to_string(error)),

@@ -19,8 +19,9 @@ class FolderFaults {
  public:
   using Operation = guest::GuestDisk::Operation;
 
-  // Both references must outlive this object.
-  FolderFaults(DurableFolder& files, sim::Machine& machine) : files_(files), machine_(machine) {}
+  // Both references must outlive this object. `disk` is the number of the disk with the files.
+  FolderFaults(DurableFolder& files, sim::Machine& machine, int64_t disk = 1)
+      : files_(files), machine_(machine), disk_(machine.disk_number(disk)) {}
 
   // Returns for how long the disk will not complete operations on the file at this real path.
   Duration stall(const std::string& path) const;
@@ -39,6 +40,7 @@ class FolderFaults {
 
   DurableFolder& files_;
   sim::Machine& machine_;
+  sim::SimDisk& disk_;
   uint64_t operations_ = 0;
   // How much was written while a disk was getting full, by fault. Deleting files frees nothing.
   std::map<uint64_t, int64_t> written_;

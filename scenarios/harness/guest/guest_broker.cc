@@ -3,12 +3,17 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <csignal>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "broker/env/scope.h"
+#include "scenarios/harness/guest/broker_output.h"
 #include "scenarios/harness/guest/log_watcher.h"
 #include "scenarios/harness/guest/metadata_watcher.h"
 #include "scenarios/harness/guest/response_watcher.h"
+#include "scenarios/harness/guest/share_watcher.h"
 #include "scenarios/harness/guest/wire_tap.h"
 #include "scenarios/harness/run/broker_program.h"
 #include "sim/guest/guest_program.h"
@@ -18,16 +23,31 @@ namespace faultline::scenarios {
 namespace {
 
 constexpr uint16_t kClientPort = 9092;
+constexpr int kBrokerFilesMax = 16'384;  // Kafka keeps every segment open
+constexpr size_t kOutputKept = 1 << 18;
+
+// Only then is it worth the time to keep copies of what is durable.
+bool may_lose_pages(const Scenario& scenario) {
+  const auto is_of_machine = [](const Fault& fault) {
+    return fault.kind == sim::FaultKind::kPowerLoss || fault.kind == sim::FaultKind::kDiskReplaced;
+  };
+  return has_disk_faults(scenario) ||
+         std::ranges::any_of(scenario.faults.timeline, is_of_machine) ||
+         std::ranges::any_of(scenario.faults.random.budget, is_of_machine, &FaultBudget::fault);
+}
 
 // Looks at the broker's files before each byte that it sends: nothing that others learn from it is
 // reported too late.
 class BrokerObserver final : public guest::GuestObserver {
  public:
-  BrokerObserver(Env& env, const BrokerPlace& place)
-      : logs_(env.probe, place.scenario, place.data),
-        metadata_(env.probe, place.node_id, place.data, place.decisions, logs_),
+  BrokerObserver(Env& env, const BrokerPlace& place, std::function<void(int)> on_end)
+      : on_end_(std::move(on_end)),
+        logs_(env.probe, place.scenario, place.disks.paths(), place.bounds),
+        metadata_(env.probe, place.node_id, place.disks.paths().front(), place.decisions, logs_),
         responses_(env.probe, place.scenario, metadata_, place.decisions, logs_),
-        tap_({&responses_}) {
+        shares_(env, place.scenario, metadata_, logs_, place.shares),
+        tap_({&responses_, &shares_}),
+        own_tap_({&shares_.own_requests()}) {
     metadata_.expect_features(place.bootstrap);
   }
 
@@ -35,13 +55,20 @@ class BrokerObserver final : public guest::GuestObserver {
   void sent(const guest::Connection& connection, std::string_view bytes) override {
     look();
     if (connection.local_port == kClientPort) tap_.received(connection.number, bytes);
+    if (connection.peer_port == kClientPort) own_tap_.sent(connection.number, bytes);
   }
   void received(const guest::Connection& connection, std::string_view bytes) override {
     if (connection.local_port == kClientPort) tap_.sent(connection.number, bytes);
+    if (connection.peer_port == kClientPort) own_tap_.received(connection.number, bytes);
   }
-  bool ended(int) override {
+  bool ended(int exit_code) override {
     look();
+    on_end_(exit_code);
     return true;  // restart it
+  }
+  void name_changed(const std::string& path) {
+    metadata_.name_changed(path);
+    logs_.name_changed(path);
   }
   void synced(const std::string& path) {
     look();
@@ -55,33 +82,54 @@ class BrokerObserver final : public guest::GuestObserver {
     logs_.look();
   }
 
+  const std::function<void(int)> on_end_;
   LogWatcher logs_;
   MetadataWatcher metadata_;
   ResponseWatcher responses_;
+  ShareWatcher shares_;
   WireTap tap_;
+  WireTap own_tap_;  // for its requests to other brokers
 };
 
 class GuestBroker final : public sim::Program, public BrokerView, private guest::GuestDisk {
  public:
   GuestBroker(Env& env, const BrokerPlace& place, guest::Options options)
       : env_(env),
-        files_(place.files),
-        faults_(place.faults),
+        name_(options.name),
+        disks_(place.disks),
+        signals_(place.signals),
+        keeps_copies_(may_lose_pages(place.scenario)),
         can_fail_(has_disk_faults(place.scenario)),
         sync_times_(sim::QuantileTable::latency(place.scenario.cluster.disk.fsync.p50,
                                                 place.scenario.cluster.disk.fsync.p99)),
         scope_(env.executor) {
-    auto observer = std::make_unique<BrokerObserver>(env, place);
+    auto observer = std::make_unique<BrokerObserver>(env, place, [this](int code) { ended(code); });
     observer_ = observer.get();
     options.disk = this;
+    options.command.files_end = kBrokerFilesMax;
+    options.on_printed = [this](std::string_view text) {
+      if (output_.size() > 2 * kOutputKept) output_.erase(0, kOutputKept);
+      output_ += text;
+    };
+    options.on_name_changed = [this](const std::string& path) { observer_->name_changed(path); };
+    options.on_no_descriptor = [this] {
+      stop_run(
+          fmt::format("{} has reached a limit of the simulator: {} sockets and pipes, or {} "
+                      "descriptors (fewer if `ulimit -Hn` is lower)",
+                      name_, guest::kGuestFilesEnd - guest::kFirstGuestFile, kBrokerFilesMax));
+    };
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
   }
 
   Task<void> run() override {
-    scope_.spawn(write_back());
+    if (keeps_copies_) scope_.spawn(write_back());
     co_await guest_->run();
   }
-  void request_stop() override { guest_->request_stop(); }
+  void request_stop() override {
+    is_stopping_ = true;
+    guest_->request_stop();
+  }
+  void dump_threads() override { guest::signal_guest(*guest_, SIGQUIT); }
 
   std::vector<ReplicaView> replicas() const override { return observer_->metadata().replicas(); }
   std::optional<LeaderEpoch> controller_epoch() const override {
@@ -89,33 +137,46 @@ class GuestBroker final : public sim::Program, public BrokerView, private guest:
   }
 
  private:
+  void stop_run(std::string why) {
+    static_cast<sim::Processor&>(env_.executor).kernel().stop(std::move(why));
+  }
+
+  // Without a fault, another attempt to start would fail in the same way.
+  void ended(int exit_code) {
+    if (signals_.is_set_up || is_stopping_ || disks_.has_faults()) return;
+    stop_run(
+        fmt::format("{} did not start (exit code {}): {}", name_, exit_code, error_in(output_)));
+  }
+
   bool can_fail() const override { return can_fail_; }
 
   Task<int64_t> complete(Operation operation, std::string path, int64_t offset,
                          int64_t size) override {
+    const BrokerDisks::Directory& directory = disks_.directory_of(path);
     if (operation == Operation::kSync) {
       const Duration usual = sync_times_.at(env_.random.next(stream_id("guest.sync")));
-      const Duration time = faults_.sync_time(path, usual);
+      const Duration time = directory.faults->sync_time(path, usual);
       const Result<void> slept = co_await env_.sleep(time);
       if (!slept) co_return -EINTR;
     }
     if (can_fail_) {
       const bool goes_on = co_await wait_for_stall(path, size);
       if (!goes_on) co_return -EINTR;
-      size = faults_.complete(operation, path, size);
-      if (operation == Operation::kWrite) files_.written(path, offset, size);
+      size = directory.faults->complete(operation, path, size);
+      if (operation == Operation::kWrite) directory.files->written(path, offset, size);
     }
     if (operation != Operation::kSync || size < 0) co_return size;
-    files_.sync(path);
+    if (keeps_copies_) directory.files->sync(path);
     observer_->synced(path);
     co_return size;
   }
 
   // Looks again from time to time, because a stall can end early.
   Task<bool> wait_for_stall(std::string path, int64_t size) {
-    Duration left = faults_.stall(path);
-    if (left > Duration{}) faults_.count_stalled(path, size);
-    for (; left > Duration{}; left = faults_.stall(path)) {
+    const BrokerDisks::Directory& directory = disks_.directory_of(path);
+    Duration left = directory.faults->stall(path);
+    if (left > Duration{}) directory.faults->count_stalled(path, size);
+    for (; left > Duration{}; left = directory.faults->stall(path)) {
       const Result<void> slept = co_await env_.sleep(std::min(left, kStallLook));
       if (!slept) co_return false;
     }
@@ -126,17 +187,21 @@ class GuestBroker final : public sim::Program, public BrokerView, private guest:
     for (;;) {
       const Result<void> slept = co_await env_.sleep(DurableFolder::kCommitInterval);
       if (!slept) co_return;
-      files_.write_back();
+      disks_.write_back();
     }
   }
 
   static constexpr Duration kStallLook = milliseconds(100);
 
   Env& env_;
-  DurableFolder& files_;
-  FolderFaults& faults_;
+  const std::string name_;
+  BrokerDisks& disks_;
+  const RunSignals& signals_;
+  const bool keeps_copies_;
   const bool can_fail_;
   const sim::QuantileTable sync_times_;
+  std::string output_;  // the end of what it has printed
+  bool is_stopping_ = false;
   BrokerObserver* observer_ = nullptr;  // owned by the guest
   std::unique_ptr<sim::Program> guest_;
   Scope scope_;  // last member: its tasks use the others

@@ -7,9 +7,11 @@
 #include <memory>
 #include <string>
 
+#include "scenarios/harness/guest/broker_disks.h"
 #include "scenarios/harness/guest/cluster_decisions.h"
-#include "scenarios/harness/guest/durable_folder.h"
-#include "scenarios/harness/guest/folder_faults.h"
+#include "scenarios/harness/guest/log_watcher.h"
+#include "scenarios/harness/guest/share_deliveries.h"
+#include "scenarios/harness/run/client_programs.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/guest/calls/options.h"
 #include "sim/node/node.h"
@@ -20,10 +22,12 @@ namespace faultline::scenarios {
 struct BrokerPlace {
   const Scenario& scenario;
   int32_t node_id = 0;
-  std::string data;  // its real log directory
-  DurableFolder& files;
-  FolderFaults& faults;
+  BrokerDisks& disks;
+  // Shared by all nodes of the run.
   ClusterDecisions& decisions;
+  AllLogBounds& bounds;
+  AllShareDeliveries& shares;
+  const RunSignals& signals;
   std::string
       bootstrap;  // the features that the cluster must begin with (BrokerSoftware); empty: any
 };

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "broker/history/programs.h"
-#include "broker/log/directory_files.h"
 #include "scenarios/harness/guest/application_program.h"
+#include "scenarios/harness/guest/broker_output.h"
 #include "scenarios/harness/guest/folders.h"
 #include "scenarios/harness/guest/guest_broker.h"
 #include "scenarios/harness/run/application_ends.h"
@@ -25,7 +25,6 @@ namespace {
 
 constexpr const char* kBrokerPortText = ":9092";
 constexpr uint16_t kBrokerPort = 9092;
-constexpr const char* kClusterId = "gdLWwLPKQXKRbLvtW1G2tA";
 // Names a directory in which each process of a guest lists its held calls, to compare two runs.
 constexpr const char* kCallsVariable = "FAULTLINE_CALLS";
 
@@ -48,18 +47,6 @@ std::vector<std::string> environment_for(const Scenario& scenario) {
     servers += (servers.ends_with('=') ? "" : ",") + broker.id + kBrokerPortText;
   environment.push_back(std::move(servers));
   return environment;
-}
-
-// Writes what Kafka's formatting tool writes into a new log directory.
-void format_data(const std::string& data, int32_t node_id, uint64_t disk,
-                 const std::string& bootstrap) {
-  std::ofstream meta(data + "/meta.properties");
-  meta << log::format_meta_properties(
-      {.cluster_id = kClusterId,
-       .node_id = node_id,
-       .directory_id = Uuid::from_words(mix64(disk), mix64(static_cast<uint64_t>(node_id))),
-       .others = {}});
-  if (!bootstrap.empty()) std::ofstream(data + "/bootstrap.checkpoint") << bootstrap;
 }
 
 std::vector<NodeEndpoints> endpoints_of(const Scenario& scenario) {
@@ -98,17 +85,11 @@ class RunningGuests final : public RunningApplications {
     const std::string& name = machine.node.name();
     const Result<Folders::Own> own = folders_.of(name);
     if (!own) return nullptr;
-    const std::string data = own->temporary + "/data";
-    std::error_code ignored;
-    std::filesystem::create_directory(data, ignored);
     BrokerDisk& disk = disks_[node_id];
     disk.machine = &machine;
     disk.temporary = own->temporary;
-    disk.data = data;
     disk.files =
-        std::make_unique<DurableFolder>(data, folders_.beside("." + name), scenario_.cluster.disk,
-                                        machine.disk.core().seed(), machine);
-    disk.faults = std::make_unique<FolderFaults>(*disk.files, machine);
+        std::make_unique<BrokerDisks>(folders_, own->temporary, scenario_.cluster.disk, machine);
     return disk.files.get();
   }
 
@@ -117,12 +98,8 @@ class RunningGuests final : public RunningApplications {
     const Result<BrokerSoftware> software =
         find_(software_of(scenario_.cluster, disk.machine->release));
     ASSERT(software.has_value());  // a run does not begin if a release of its plan is missing
-    write_settings(*software, disk.temporary, static_cast<size_t>(node_id) - 1);
-    std::error_code ignored;
-    if (std::filesystem::is_empty(disk.data, ignored)) {
-      format_data(disk.data, node_id, ++disk.count, software->bootstrap);
-      disk.files->settle();
-    }
+    write_settings(*software, disk, static_cast<size_t>(node_id) - 1);
+    disk.files->format(software->bootstrap);
     emit(env.probe, 0, history::BrokerStarted{.software = software->name});
     const std::string name = scenario_.cluster.nodes()[static_cast<size_t>(node_id) - 1].id;
     guest::Options options = options_for(name, software->words);
@@ -132,10 +109,11 @@ class RunningGuests final : public RunningApplications {
         env,
         {.scenario = scenario_,
          .node_id = node_id,
-         .data = disk.data,
-         .files = *disk.files,
-         .faults = *disk.faults,
+         .disks = *disk.files,
          .decisions = decisions_,
+         .bounds = bounds_,
+         .shares = shares_,
+         .signals = signals_,
          // With several releases, the first controller decides.
          .bootstrap = releases_of(scenario_).size() == 1 ? software->bootstrap : ""},
         std::move(options));
@@ -145,18 +123,15 @@ class RunningGuests final : public RunningApplications {
   struct BrokerDisk {
     const sim::Machine* machine = nullptr;
     std::string temporary;  // real directory of the node's /tmp
-    std::string data;       // real log directory
-    std::unique_ptr<DurableFolder> files{};
-    std::unique_ptr<FolderFaults> faults{};
-    uint64_t count = 0;  // disks that this node has had
+    std::unique_ptr<BrokerDisks> files{};
   };
 
-  void write_settings(const BrokerSoftware& software, const std::string& folder,
-                      size_t index) const {
+  void write_settings(const BrokerSoftware& software, const BrokerDisk& disk, size_t index) const {
+    const std::string& folder = disk.temporary;
     std::ofstream(folder + "/server.properties")
         << software.defaults
-        << server_properties(scenario_, index, endpoints_of(scenario_), kBrokerData);
-    for (const auto& [name, contents] : software.files)
+        << server_properties(scenario_, index, endpoints_of(scenario_), disk.files->log_dirs());
+    for (const auto& [name, contents] : log_settings(scenario_.cluster.log_levels))
       std::ofstream(folder + "/" + name) << contents;
   }
 
@@ -185,6 +160,8 @@ class RunningGuests final : public RunningApplications {
   const std::vector<std::string> environment_;
   const FindSoftware find_;
   ClusterDecisions decisions_;
+  AllLogBounds bounds_;
+  AllShareDeliveries shares_;
   std::map<int32_t, BrokerDisk> disks_;     // by node
   std::map<std::string, int> processes_{};  // how many each node has had
   std::vector<std::string> hosts_;

@@ -2,21 +2,24 @@
 #include "scenarios/harness/guest/log_watcher.h"
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <system_error>
 #include <utility>
 
+#include "broker/history/compaction.h"
 #include "broker/history/log.h"
 #include "broker/history/recovery.h"
 #include "broker/history/replicas.h"
 #include "broker/log/file_names.h"
+#include "scenarios/harness/schema/config.h"
 
 namespace faultline::scenarios {
 namespace {
 
-constexpr const char* kCleanMarker = "/.kafka_cleanshutdown";
+constexpr const char* kCleanMarker = "/../.kafka_cleanshutdown";
 
 uint64_t entity_of(const TopicPartition& id) {
   return history::partition_entity(id.topic, id.partition);
@@ -27,46 +30,160 @@ std::string read_file(const std::string& path) {
   return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
 }
 
+int64_t most_partitions(const Scenario& scenario, const Topic& topic) {
+  int64_t count = topic.partitions;
+  for (const Operation& each : scenario.operations)
+    if (each.kind == OperationKind::kCreatePartitions && each.topic == topic.name)
+      count = std::max(count, each.partition_count);
+  return count;
+}
+
+void lower_limit(int64_t& limit, std::string_view text) {
+  int64_t value = -1;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  if (value >= 0 && (limit < 0 || value < limit)) limit = value;
+}
+
 }  // namespace
 
-LogWatcher::LogWatcher(Probe& probe, const Scenario& scenario, const std::string& data)
-    : probe_(probe), data_(data) {
-  std::error_code ignored;
-  const bool was_clean = std::filesystem::exists(data + kCleanMarker, ignored);
-  watermarks_ = stored_watermarks();
+LogWatcher::LogWatcher(Probe& probe, const Scenario& scenario, std::vector<std::string> directories,
+                       AllLogBounds& bounds)
+    : probe_(probe), directories_(std::move(directories)), bounds_(bounds) {
   for (const Topic& topic : scenario.topics)
-    for (int32_t i = 0; i < topic.partitions; ++i) {
+    for (int32_t i = 0; i < most_partitions(scenario, topic); ++i) {
       const TopicPartition id{topic.name, i};
-      Log& log = logs_.emplace(id, Log{SegmentReader(data + "/" + id.to_string())}).first->second;
-      log.is_there = log.reader.exists();
-      if (!log.is_there) continue;
-      history::LogRecovered recovered{
-          .topic = topic.name, .partition = i, .was_clean = was_clean, .scanned = {}};
-      const std::vector<SegmentBatch> batches = log.reader.read();
-      for (const SegmentBatch& each : batches) recovered.scanned.push_back(each.batch);
-      if (!batches.empty()) recovered.start_offset = batches.front().batch.base_offset;
-      recovered.end_offset = log.reader.end();
-      const auto watermark = watermarks_.find(id);
-      if (watermark != watermarks_.end())
-        recovered.high_watermark = std::min(watermark->second, recovered.end_offset);
-      emit(probe_, entity_of(id), recovered);
+      logs_.emplace(id, Log{.reader = SegmentReader(folder_of(id)),
+                            .is_compacted = is_compacted(scenario, topic),
+                            .retention_ms = topic_integer(scenario, topic, "retention.ms"),
+                            .retention_bytes = topic_integer(scenario, topic, "retention.bytes")});
     }
+  watermarks_ = stored_offsets(log::kHighWatermarkFile);
+  log::OffsetCheckpoint starts = stored_offsets(log::kLogStartFile);
+  for (auto& [id, log] : logs_)
+    if (log.reader.exists()) recover(id, log, starts[id]);
+}
+
+std::string LogWatcher::folder_of(const TopicPartition& id) const {
+  std::string folder;
+  std::error_code ignored;
+  for (const std::string& directory : directories_) {
+    folder = directory + "/" + id.to_string();
+    if (&directory == &directories_.back() || std::filesystem::exists(folder, ignored)) break;
+  }
+  return folder;
+}
+
+void LogWatcher::recover(const TopicPartition& id, Log& log, Offset stored_start) {
+  std::error_code ignored;
+  history::LogRecovered recovered{
+      .topic = id.topic,
+      .partition = id.partition,
+      .was_clean = std::filesystem::exists(log.reader.folder() + kCleanMarker, ignored),
+      .scanned = {}};
+  for (const SegmentBatch& each : log.reader.read()) recovered.scanned.push_back(each.batch);
+  log.reader.ignore_unread();
+  // A power loss may have undone a compaction.
+  report_compacted(id, log.reader.closed_before(bounds_[id].compacted_end));
+  log.is_there = true;
+  recovered.start_offset = log.start = std::max(stored_start, log.reader.start());
+  recovered.end_offset = log.end = std::max(log.start, log.reader.end());
+  const auto watermark = watermarks_.find(id);
+  if (watermark != watermarks_.end())
+    recovered.high_watermark = std::min(watermark->second, log.end);
+  emit(probe_, entity_of(id), recovered);
 }
 
 void LogWatcher::look() {
   for (auto& [id, log] : logs_) look_at(id, log);
   look_at_epochs();
-  look_at_watermarks();
 }
 
-log::OffsetCheckpoint LogWatcher::stored_watermarks() const {
-  return log::parse_offset_checkpoint(read_file(data_ + "/" + std::string(log::kHighWatermarkFile)))
-      .value_or(log::OffsetCheckpoint());
+void LogWatcher::name_changed(const std::string& path) {
+  const std::string_view name = std::string_view(path).substr(path.rfind('/') + 1);
+  const bool is_segment = name.contains(".log");
+  for (auto& [id, log] : logs_) {
+    const std::string folder = id.to_string();
+    if (name.starts_with(folder) || (is_segment && (name == path || path.contains(folder + "/"))))
+      look_at_folder(id, log);
+  }
+  if (name.starts_with(log::kHighWatermarkFile)) {
+    look();
+    look_at_watermarks();
+  }
+  if (name.starts_with(log::kLogStartFile))
+    for (const auto& [id, start] : stored_offsets(log::kLogStartFile))
+      if (start <= end_of(id)) move_start(id, start);
+}
+
+// Ignores what a directory still says about logs that have left it.
+log::OffsetCheckpoint LogWatcher::stored_offsets(std::string_view file) const {
+  log::OffsetCheckpoint offsets;
+  for (const std::string& directory : directories_) {
+    const auto stored =
+        log::parse_offset_checkpoint(read_file(directory + "/" + std::string(file)));
+    if (!stored) continue;
+    for (const auto& [id, offset] : *stored)
+      if (logs_.contains(id) && logs_.at(id).reader.folder().starts_with(directory + "/"))
+        offsets[id] = offset;
+  }
+  return offsets;
+}
+
+void LogWatcher::configure(const std::string& topic, std::string_view name,
+                           const std::string& value) {
+  if (name.starts_with("log.")) name.remove_prefix(4);
+  for (auto& [id, log] : logs_) {
+    if (!topic.empty() && id.topic != topic) continue;
+    if (name == "cleanup.policy") log.is_compacted |= value.contains("compact");
+    if (name == "retention.ms") lower_limit(log.retention_ms, value);
+    if (name == "retention.bytes") lower_limit(log.retention_bytes, value);
+  }
+}
+
+void LogWatcher::permit_deletion(const TopicPartition& partition, Offset end) {
+  Offset& deleted = bounds_[partition].deleted_end;
+  if (end <= end_of(partition)) deleted = std::max(deleted, end < 0 ? end_of(partition) : end);
+}
+
+// What no client has asked to delete, and no other replica has deleted, must be due to retention.
+void LogWatcher::move_start(const TopicPartition& partition, Offset start) {
+  const auto found = logs_.find(partition);
+  if (found == logs_.end() || !found->second.is_there || start <= found->second.start) return;
+  Log& log = found->second;
+  history::LogStartMoved moved{
+      partition.topic, partition.partition, start,
+      start > log.end ? "started anew" : "DeleteRecords, or as another replica"};
+  Offset& deleted = bounds_[partition].deleted_end;
+  if (start > deleted) {
+    deleted = start;
+    moved.retention_ms = log.retention_ms;
+    moved.retention_bytes = log.retention_bytes;
+    moved.bytes_left = log.reader.bytes_from(start);
+    const bool is_large = log.retention_bytes >= 0 && moved.bytes_left >= log.retention_bytes;
+    moved.reason = is_large ? "retention.bytes" : "retention.ms";
+  }
+  log.start = start;
+  log.end = std::max(log.end, start);
+  emit(probe_, entity_of(partition), moved);
+}
+
+void LogWatcher::report_compacted(const TopicPartition& id,
+                                  const std::vector<SegmentRange>& ranges) {
+  for (const SegmentRange& range : ranges) {
+    history::LogCompacted compacted{id.topic, id.partition, range.start, range.end, {}, {}};
+    for (const SegmentBatch& each : range.batches) {
+      compacted.left.push_back(each.batch);
+      compacted.bytes.push_back(static_cast<int32_t>(each.stored.size()));
+    }
+    bounds_[id].compacted_end = std::max(bounds_[id].compacted_end, range.end);
+    emit(probe_, entity_of(id), compacted);
+  }
 }
 
 // Brokers store their high watermarks every few seconds. Those of a leader are in its responses.
 void LogWatcher::look_at_watermarks() {
-  const log::OffsetCheckpoint before = std::exchange(watermarks_, stored_watermarks());
+  const log::OffsetCheckpoint before =
+      std::exchange(watermarks_, stored_offsets(log::kHighWatermarkFile));
   for (const auto& [id, offset] : watermarks_) {
     const auto followed = followed_.find(id);
     if (followed == followed_.end() || !logs_.contains(id)) continue;
@@ -86,45 +203,70 @@ void LogWatcher::look_at_watermarks() {
 void LogWatcher::look_at_epochs() {
   const std::map<TopicPartition, LeaderEpoch> expected = expected_;
   for (const auto& [id, epoch] : expected) {
-    const Result<epochs::LeaderEpochCache> stored = log::parse_epochs(
-        read_file(data_ + "/" + id.to_string() + "/" + std::string(log::kEpochFile)));
+    const Result<epochs::LeaderEpochCache> stored =
+        log::parse_epochs(read_file(folder_of(id) + "/" + std::string(log::kEpochFile)));
     if (!stored || stored->entries().empty()) continue;
     const epochs::EpochStart& last = stored->entries().back();
     if (last.epoch == epoch) begin_leader(id, last.start_offset);
   }
 }
 
-void LogWatcher::look_at(const TopicPartition& id, Log& log) {
-  const bool was_there = std::exchange(log.is_there, log.reader.exists());
-  if (was_there && !log.is_there) {
-    log.reader = SegmentReader(log.reader.folder());
-    emit(probe_, entity_of(id), history::LogDeleted{id.topic, id.partition});
-  }
-  if (!log.is_there) return;
-  if (!was_there)
-    emit(probe_, entity_of(id),
-         history::LogRecovered{.topic = id.topic, .partition = id.partition, .scanned = {}});
-  if (log.reader.was_cut())
-    emit(probe_, entity_of(id),
-         history::LogTruncated{id.topic, id.partition, log.reader.end(),
-                               "the broker has truncated its file"});
-  for (const SegmentBatch& each : log.reader.read()) {
-    const auto expected = expected_.find(id);
-    if (expected != expected_.end() && each.epoch >= expected->second)
-      begin_leader(id, each.batch.base_offset);
-    if (each.position == 0)
+void LogWatcher::look_at_folder(const TopicPartition& id, Log& log) {
+  if (!log.is_there || !log.reader.exists()) {
+    log.reader = SegmentReader(folder_of(id));
+    const bool was_there = std::exchange(log.is_there, log.reader.exists());
+    if (was_there != log.is_there) log.start = log.end = 0;
+    if (was_there && !log.is_there)
+      emit(probe_, entity_of(id), history::LogDeleted{id.topic, id.partition});
+    if (!log.is_there) return;
+    if (!was_there)
       emit(probe_, entity_of(id),
-           history::LogFile{id.topic, id.partition, id.to_string() + "/" + each.file,
-                            each.batch.base_offset});
-    emit(probe_, entity_of(id),
-         history::LogAppended{.topic = id.topic,
-                              .partition = id.partition,
-                              .batch = each.batch,
-                              .position = each.position,
-                              .bytes = static_cast<int32_t>(each.stored.size()),
-                              .producer_id = each.producer_id,
-                              .base_sequence = each.base_sequence});
+           history::LogRecovered{.topic = id.topic, .partition = id.partition, .scanned = {}});
+    move_start(id, log.reader.start());
+    look_at(id, log);
+    // It may have come from another disk, where it was compacted differently.
+    report_compacted(id, log.reader.closed_before(bounds_[id].compacted_end));
   }
+  const std::vector<SegmentRange> replaced = log.reader.list();
+  look_at(id, log);
+  if (log.is_compacted) report_compacted(id, replaced);
+  move_start(id, log.reader.start());
+}
+
+void LogWatcher::look_at(const TopicPartition& id, Log& log) {
+  if (!log.is_there) return;
+  if (log.reader.was_cut() && log.reader.end() < log.end) {
+    log.end = log.reader.end();
+    log.start = std::min(log.start, log.end);
+    emit(probe_, entity_of(id),
+         history::LogTruncated{id.topic, id.partition, log.end,
+                               "the broker has truncated its file"});
+  }
+  const bool is_new = log.reader.end() == 0;
+  for (const SegmentBatch& each : log.reader.read()) {
+    if (is_new && each.batch.last_offset < log.end) continue;  // copied from another disk
+    log.end = each.batch.last_offset + 1;
+    report_appended(id, each);
+  }
+}
+
+void LogWatcher::report_appended(const TopicPartition& id, const SegmentBatch& each) {
+  if (each.is_transactional) bounds_[id].has_transactions = true;
+  const auto expected = expected_.find(id);
+  if (expected != expected_.end() && each.epoch >= expected->second)
+    begin_leader(id, each.batch.base_offset);
+  if (each.position == 0)
+    emit(probe_, entity_of(id),
+         history::LogFile{id.topic, id.partition, id.to_string() + "/" + each.file,
+                          each.batch.base_offset});
+  emit(probe_, entity_of(id),
+       history::LogAppended{.topic = id.topic,
+                            .partition = id.partition,
+                            .batch = each.batch,
+                            .position = each.position,
+                            .bytes = static_cast<int32_t>(each.stored.size()),
+                            .producer_id = each.producer_id,
+                            .base_sequence = each.base_sequence});
 }
 
 void LogWatcher::synced(const std::string& path) {
@@ -154,6 +296,11 @@ void LogWatcher::end_leader(const TopicPartition& partition, LeaderEpoch epoch) 
   if (led_.erase(partition) > 0)
     emit(probe_, entity_of(partition),
          history::LeaderEnded{partition.topic, partition.partition, epoch});
+}
+
+Offset LogWatcher::start_of(const TopicPartition& partition) const {
+  const auto log = logs_.find(partition);
+  return log == logs_.end() ? 0 : log->second.start;
 }
 
 Offset LogWatcher::end_of(const TopicPartition& partition) const {

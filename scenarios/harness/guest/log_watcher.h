@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "broker/env/probe.h"
 #include "broker/log/directory_files.h"
@@ -14,14 +15,31 @@
 
 namespace faultline::scenarios {
 
+// What all replicas of a partition have shown so far.
+struct LogBounds {
+  Offset deleted_end = 0;  // by request, or by the retention of any replica
+  Offset compacted_end = 0;
+  bool has_transactions = false;
+};
+using AllLogBounds = std::map<TopicPartition, LogBounds>;
+
 class LogWatcher {
  public:
-  // Reports the logs that the broker recovers. `data` is its real log directory. Create one for
-  // each process, before it starts.
-  LogWatcher(Probe& probe, const Scenario& scenario, const std::string& data);
+  // Reports the logs that the broker recovers. `directories` are its real log directories. Create
+  // one for each process, before it starts.
+  LogWatcher(Probe& probe, const Scenario& scenario, std::vector<std::string> directories,
+             AllLogBounds& bounds);
 
-  // Reports what has changed since the last call.
+  // Reports what was appended or truncated since the last call.
   void look();
+  // The broker has created, renamed or deleted this path, which may be relative to any directory.
+  void name_changed(const std::string& path);
+  // A setting of this topic has changed, or of the brokers if `topic` is empty.
+  void configure(const std::string& topic, std::string_view name, const std::string& value);
+  // A client has asked to delete the records before this offset; -1: all.
+  void permit_deletion(const TopicPartition& partition, Offset end);
+  // The broker has shown that its log starts at this offset.
+  void move_start(const TopicPartition& partition, Offset start);
   // The broker has synced the file at this path.
   void synced(const std::string& path);
 
@@ -33,23 +51,37 @@ class LogWatcher {
   void confirm_leader(const TopicPartition& partition);
   void end_leader(const TopicPartition& partition, LeaderEpoch epoch);
 
-  // Returns 0 for an unknown partition.
+  const LogBounds& bounds_of(const TopicPartition& partition) const { return bounds_[partition]; }
+  // Both return 0 for an unknown partition.
+  Offset start_of(const TopicPartition& partition) const;
   Offset end_of(const TopicPartition& partition) const;
 
  private:
   struct Log {
     SegmentReader reader;
     bool is_there = false;
+    Offset start = 0;  // as reported
+    Offset end = 0;
+    // The settings that permit most, of all that it has had.
+    bool is_compacted = false;
+    int64_t retention_ms = -1;
+    int64_t retention_bytes = -1;
   };
+  std::string folder_of(const TopicPartition& id) const;
+  void recover(const TopicPartition& id, Log& log, Offset stored_start);
+  void look_at_folder(const TopicPartition& id, Log& log);
+  void report_compacted(const TopicPartition& id, const std::vector<SegmentRange>& ranges);
+  void report_appended(const TopicPartition& id, const SegmentBatch& each);
 
   void look_at(const TopicPartition& id, Log& log);
   void look_at_epochs();
   void look_at_watermarks();
-  log::OffsetCheckpoint stored_watermarks() const;
+  log::OffsetCheckpoint stored_offsets(std::string_view file) const;
   void begin_leader(const TopicPartition& id, Offset end);
 
   Probe& probe_;
-  const std::string data_;
+  const std::vector<std::string> directories_;
+  AllLogBounds& bounds_;
   std::map<TopicPartition, Log> logs_;
   std::map<TopicPartition, LeaderEpoch> expected_;  // epochs that it will lead in
   std::set<TopicPartition> led_;

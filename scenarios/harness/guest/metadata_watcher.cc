@@ -2,6 +2,7 @@
 #include "scenarios/harness/guest/metadata_watcher.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <utility>
@@ -10,12 +11,15 @@
 #include "broker/base/assert.h"
 #include "broker/history/quorum.h"
 #include "broker/metadata/records.h"
+#include "broker/metadata/snapshot.h"
+#include "broker/quorum/voters.h"
 #include "broker/wire/state_log.h"
 
 namespace faultline::scenarios {
 namespace {
 
 constexpr const char* kMetadataFolder = "/__cluster_metadata-0";
+constexpr LeaderEpoch kOfSnapshot = -1;
 
 std::optional<std::pair<Uuid, int32_t>> partition_of(const metadata::MetadataRecord& record) {
   if (const auto* made = std::get_if<wire::PartitionRecord>(&record))
@@ -60,16 +64,54 @@ void MetadataWatcher::verify_features() {
   }
 }
 
+void MetadataWatcher::name_changed(const std::string& path) {
+  if (path.contains(quorum::kQuorumStateFile)) look_at_quorum();
+  if (path.contains(".log") && (path.contains(kMetadataFolder) || !path.starts_with('/')))
+    log_.list();
+}
+
+// Replaces the image by the latest snapshot. Other nodes have reported its decisions.
+void MetadataWatcher::load_snapshot(Changed& changed) {
+  metadata::SnapshotId latest;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(log_.folder(), ignored))
+    latest = std::max(
+        latest, metadata::parse_snapshot_name(entry.path().filename().string()).value_or(latest));
+  if (latest.end_offset <= applied_end_) return;
+  std::ifstream file(log_.folder() + "/" + metadata::snapshot_name(latest), std::ios::binary);
+  const std::string bytes((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
+  image_ = {};
+  unverified_features_.clear();
+  apply({.batch = {}, .epoch = kOfSnapshot, .file = {}, .stored = Slice::copy_of(bytes)}, changed);
+  applied_end_ = latest.end_offset;
+}
+
+void MetadataWatcher::look_at_voters(const SegmentBatch& batch) {
+  if (!quorum::names_voters(batch.stored)) return;
+  quorum::VoterHistory sets{quorum::VoterSet()};
+  sets.take(batch.stored);
+  std::vector<int32_t> voters;
+  for (const auto& [id, voter] : sets.current()) voters.push_back(id);
+  decisions_.set_voters(batch.batch.base_offset, batch.epoch, std::move(voters));
+}
+
 void MetadataWatcher::look() {
-  look_at_quorum();
+  if (quorum_text_.empty()) look_at_quorum();
   if (log_.was_cut()) {  // read it again: the image may contain what is gone
     log_ = SegmentReader(log_.folder());
+    applied_end_ = 0;
     image_ = {};
   }
   const std::vector<SegmentBatch> batches = log_.read();
   if (batches.empty()) return;
   Changed changed;
-  for (const SegmentBatch& batch : batches) apply(batch, changed);
+  for (const SegmentBatch& batch : batches) {
+    if (batch.batch.base_offset > applied_end_) load_snapshot(changed);
+    if (batch.batch.last_offset < applied_end_) continue;
+    look_at_voters(batch);
+    apply(batch, changed);
+    applied_end_ = batch.batch.last_offset + 1;
+  }
   for (const history::PartitionDecided& decision : decisions_.advance(node_id_, log_.end()))
     emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
   std::ranges::sort(changed);
@@ -91,9 +133,16 @@ void MetadataWatcher::apply(const SegmentBatch& batch, Changed& changed) {
         if (!next) return {};
         image_ = std::move(*next);
         verify_features();
+        if (const auto* config = std::get_if<wire::ConfigRecord>(&*decoded)) {
+          const bool is_of_topic =
+              config->resource_type == static_cast<int8_t>(metadata::ConfigResourceType::kTopic);
+          logs_.configure(is_of_topic ? config->resource_name : "", config->name,
+                          config->value.value_or(""));
+        }
         const auto partition = partition_of(*decoded);
         if (!partition) return {};
         changed.push_back(*partition);
+        if (batch.epoch == kOfSnapshot) return {};
         const auto& [topic_id, number] = *partition;
         const metadata::TopicImage& topic = *image_.find_topic(topic_id);
         const metadata::PartitionImage& now = topic.partitions.at(number);

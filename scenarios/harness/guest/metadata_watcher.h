@@ -30,6 +30,9 @@ class MetadataWatcher {
   void expect_features(const std::string& bootstrap);
   // Reports what has changed since the last call.
   void look();
+  // The node has created, renamed or deleted this path.
+  void name_changed(const std::string& path);
+  int32_t node_id() const { return node_id_; }
 
   const metadata::MetadataImage& image() const { return image_; }
   // Returns the name of a topic that a message identifies by name or by id.
@@ -43,6 +46,8 @@ class MetadataWatcher {
 
   void look_at_quorum();
   void verify_features();
+  void load_snapshot(Changed& changed);
+  void look_at_voters(const SegmentBatch& batch);
   void apply(const SegmentBatch& batch, Changed& changed);
   void take_role(const TopicPartition& partition, const metadata::PartitionImage& decided);
 
@@ -53,6 +58,7 @@ class MetadataWatcher {
   LogWatcher& logs_;
   SegmentReader log_;
   metadata::MetadataImage image_;
+  Offset applied_end_ = 0;
   std::vector<std::pair<std::string, int16_t>> unverified_features_;
   std::string quorum_text_;
   quorum::Persist quorum_;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/guest/response_watcher.h"
 
+#include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "broker/history/replicas.h"
 #include "broker/history/sends.h"
+#include "broker/wire/messages/delete_records.h"
 #include "broker/wire/messages/fetch.h"
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/record_batch.h"
@@ -25,6 +28,11 @@ ResponseWatcher::ResponseWatcher(Probe& probe, const Scenario& scenario,
 }
 
 void ResponseWatcher::on_request(const Exchange& exchange, const Slice& body) {
+  if (exchange.api == ApiKey::kDeleteRecords)
+    if (const auto deletion = exchange.read<wire::DeleteRecordsRequest>(body))
+      for (const auto& topic : deletion->topics)
+        for (const auto& each : topic.partitions)
+          logs_.permit_deletion({topic.name, each.partition_index}, each.offset);
   if (exchange.api != ApiKey::kProduce) return;
   const auto produce = exchange.read<wire::ProduceRequest>(body);
   if (!produce || produce->acks == 0) return;  // without acks, there is no response
@@ -40,8 +48,28 @@ void ResponseWatcher::on_request(const Exchange& exchange, const Slice& body) {
 
 void ResponseWatcher::on_answer(const Exchange& exchange, const Slice& body) {
   if (exchange.api == ApiKey::kFetch) return report_watermarks(exchange, body);
+  if (exchange.api == ApiKey::kDeleteRecords) return report_deletions(exchange, body);
   const auto request = requests_.extract(exchange.number);
   if (request) report_acks(request.mapped(), exchange, body);
+}
+
+void ResponseWatcher::report_deletions(const Exchange& exchange, const Slice& body) {
+  const auto response = exchange.read<wire::DeleteRecordsResponse>(body);
+  if (!response) return;
+  for (const auto& topic : response->topics)
+    for (const auto& each : topic.partitions)
+      if (each.error_code == wire::KafkaError::kNone)
+        logs_.move_start({topic.name, each.partition_index}, each.low_watermark);
+}
+
+// An administrator may have changed the settings of the topic.
+void ResponseWatcher::update(const std::string& topic, Promise& promise) const {
+  const metadata::ConfigResource resource{.name = topic};
+  if (const std::string* text = metadata_.image().find_config(resource, "min.insync.replicas"))
+    std::from_chars(text->data(), text->data() + text->size(), promise.min_in_sync);
+  // The broker applies a change later than it stores it, so a new promise does not count.
+  if (const std::string* text = metadata_.image().find_config(resource, "flush.messages"))
+    promise.is_flushed &= *text == "1";
 }
 
 void ResponseWatcher::report_acks(const Request& request, const Exchange& exchange,
@@ -56,6 +84,8 @@ void ResponseWatcher::report_acks(const Request& request, const Exchange& exchan
       if (sent == request.batches.end() || promise == promises_.end()) continue;
       if (each.error_code != wire::KafkaError::kNone || each.base_offset < 0) continue;
       logs_.confirm_leader(id);
+      update(id.topic, promise->second);
+      logs_.move_start(id, each.log_start_offset);
       emit(probe_, history::partition_entity(id.topic, id.partition),
            history::BrokerAcked{
                .topic = id.topic,
@@ -85,6 +115,8 @@ void ResponseWatcher::report_watermarks(const Exchange& exchange, const Slice& b
           metadata_.image().find_partition(id.topic, id.partition);
       if (known == nullptr) continue;
       logs_.confirm_leader(id);
+      update(id.topic, promise->second);
+      logs_.move_start(id, each.log_start_offset);
       Offset& latest = watermarks_.emplace(id, -1).first->second;
       if (std::exchange(latest, each.high_watermark) == each.high_watermark) continue;
       emit(probe_, history::partition_entity(id.topic, id.partition),

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // ResponseWatcher: reports what a real broker promises to its clients and followers, read from its
-// responses to Produce and Fetch requests.
+// responses to Produce, Fetch and DeleteRecords requests.
 #pragma once
 
 #include <cstdint>
@@ -39,6 +39,8 @@ class ResponseWatcher final : public WireListener {
     bool is_flushed = false;
   };
 
+  void update(const std::string& topic, Promise& promise) const;
+  void report_deletions(const Exchange& exchange, const Slice& body);
   void report_acks(const Request& request, const Exchange& exchange, const Slice& body);
   void report_watermarks(const Exchange& exchange, const Slice& body);
 

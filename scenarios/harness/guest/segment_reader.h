@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -20,12 +21,28 @@ struct SegmentBatch {
   Slice stored;  // the whole batch
   ProducerId producer_id = -1;
   int32_t base_sequence = -1;
+  bool is_transactional = false;
+};
+
+// What the segments now contain of the offsets from `start` up to `end`.
+struct SegmentRange {
+  Offset start = 0;
+  Offset end = 0;
+  std::vector<SegmentBatch> batches;
 };
 
 class SegmentReader {
  public:
   // `folder` may not exist yet.
-  explicit SegmentReader(std::string folder) : folder_(std::move(folder)) {}
+  explicit SegmentReader(std::string folder) : folder_(std::move(folder)) { list(); }
+
+  // Finds the segments. Call whenever names in the folder have changed. Returns the ranges that
+  // compaction has replaced since the last call.
+  std::vector<SegmentRange> list();
+  // Returns the segments before the current one that begin below this offset.
+  std::vector<SegmentRange> closed_before(Offset end) const;
+  // Ignores the segments behind a damaged one unless they grow: recovery is going to delete them.
+  void ignore_unread();
 
   // Returns the complete batches that were appended since the last call, up to the first one that
   // is damaged.
@@ -36,16 +53,30 @@ class SegmentReader {
   // Returns whether the directory exists.
   bool exists() const;
 
+  Offset start() const { return files_.empty() ? 0 : files_.begin()->first; }
+  int64_t bytes_from(Offset start) const;  // in whole segments
   Offset end() const { return end_; }
   const std::string& folder() const { return folder_; }
-  std::string segment() const { return folder_ + "/" + file_; }  // the current one
+  std::string segment() const { return folder_ + "/" + file_.name; }  // the current one
 
  private:
-  bool open_first();
-  void read_segment(std::vector<SegmentBatch>& batches);
+  struct File {
+    std::string name;
+    uint64_t inode = 0;
+  };
+  using Files = std::map<Offset, File>;  // by base offset
+
+  Files present_files() const;
+  void open(Files::const_iterator file);
+  std::vector<SegmentBatch> batches_of(const File& file, int64_t from, int64_t to) const;
+  SegmentRange range_at(Offset base) const;
+  int64_t size_of(const File& file) const;
 
   std::string folder_;
-  std::string file_;  // empty: none yet
+  Files files_;
+  std::map<Offset, int64_t> ignored_;  // sizes of segments
+  Offset base_ = -1;                   // of the current segment; -1: none yet
+  File file_;
   int64_t position_ = 0;
   Offset end_ = 0;
 };

@@ -22,6 +22,7 @@
 #include "scenarios/harness/run/client_programs.h"
 #include "scenarios/harness/run/expected_topics.h"
 #include "scenarios/harness/run/phases.h"
+#include "scenarios/harness/run/server_properties.h"
 #include "scenarios/harness/run/topic_operations.h"
 #include "scenarios/harness/schema/description.h"
 
@@ -34,7 +35,8 @@ constexpr Duration kRetryAfter = milliseconds(500);
 constexpr Duration kAtOnce =
     seconds(1);  // shorter than any timeout after which a request is resent
 constexpr size_t kBrokersReadBack = 8;
-constexpr int8_t kTopicResource = 2;  // Kafka's numbers
+constexpr int32_t kAddVoterMs = 4000;  // Kafka gives up after this time
+constexpr int8_t kTopicResource = 2;   // Kafka's numbers
 constexpr int8_t kDynamicTopicConfig = 1;
 constexpr int8_t kUpgrade = 1;
 constexpr int8_t kSafeDowngrade = 2;
@@ -153,8 +155,7 @@ class AdminProgram final : public sim::Program {
   // operation. Programs of the user may have changed any topic.
   Task<Result<void>> read_back() {
     const Instant at = signals_.workload_end - kTail;
-    if (env_.clock.now() + kOperationBound > at || !scenario_.cluster.has_own_brokers() ||
-        has_applications(scenario_))
+    if (env_.clock.now() + kOperationBound > at || has_applications(scenario_))
       co_return Result<void>{};
     CO_TRY(co_await env_.timers.sleep_until(at));
     for (const auto& [name, topic] : expected_topics(scenario_, confirmations_))
@@ -228,7 +229,8 @@ class AdminProgram final : public sim::Program {
   Task<bool> move_replicas(const Operation* operation) {
     wire::AlterReplicaLogDirsRequest request;
     auto& directory = request.dirs.emplace_back();
-    directory.path = log_directory(operation->disk);
+    directory.path = scenario_.cluster.has_own_brokers() ? log_directory(operation->disk)
+                                                         : guest_log_directory(operation->disk);
     for (const TopicPartition& each : partitions_of(scenario_, *operation))
       directory.topics.push_back({each.topic, {each.partition}});
     rpc::Peer& broker = *brokers_[static_cast<size_t>(number_of(operation->node)) - 1];
@@ -293,6 +295,7 @@ class AdminProgram final : public sim::Program {
       co_return response.has_value() && is_carried_out(response->error_code);
     }
     wire::AddRaftVoterRequest request;
+    request.timeout_ms = kAddVoterMs;
     request.voter_id = id;
     request.voter_directory_id = *directory;
     request.listeners.push_back({"CONTROLLER", operation->node, controller_port_});

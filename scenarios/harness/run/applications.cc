@@ -18,6 +18,10 @@ std::string why_no_brokers(const Scenario& scenario, sim::BrokerRelease release)
     return fmt::format(
         "cluster.software is a program of this machine, `{}`; --allow-commands lets it start",
         software);
+  if (const auto guarded = guarded_settings(scenario.cluster); !guarded.empty() && !may_run)
+    return fmt::format(
+        "cluster.config.{} names a class, a path or a command; --allow-commands permits it",
+        guarded.front());
   if (scenario.host == nullptr) return fmt::format("{} cannot run here", software);
   return scenario.host->why_no_brokers(software);
 }

@@ -56,6 +56,8 @@ class BrokerView {
   virtual std::vector<ReplicaView> replicas() const = 0;
   // Returns the epoch in which this node is the active controller, or nothing if it is not.
   virtual std::optional<LeaderEpoch> controller_epoch() const = 0;
+  // Asks a real broker to print the stacks of its threads.
+  virtual void dump_threads() {}
   // Writes the metrics that the broker reports at this moment. Returns false if it reports none,
   // because it is still starting or is not one of ours.
   virtual bool write_metrics(const PartitionEnds&, server::MetricSink&) const { return false; }

@@ -12,31 +12,36 @@
 namespace faultline::scenarios {
 namespace {
 
-// Directories, addresses and code of a node. A scenario must not write or run anything elsewhere.
-constexpr std::string_view kOfNode[] = {"advertised.listeners",
-                                        "broker.id",
-                                        "controller.listener.names",
-                                        "controller.quorum.voters",
-                                        "listeners",
-                                        "listener.security.protocol.map",
-                                        "log.dir",
-                                        "log.dirs",
-                                        "metadata.log.dir",
-                                        "node.id",
-                                        "process.roles"};
+// Without this, a line break in a value would begin another setting.
+std::string as_property(std::string_view text, std::string_view special) {
+  std::string escaped;
+  for (const char each : text) {
+    if (each == '\n' || each == '\r' || each == '\\' || special.contains(each)) escaped += '\\';
+    escaped += each == '\n' ? 'n' : each == '\r' ? 'r' : each;
+  }
+  return escaped;
+}
 
-bool may_set(std::string_view name) {
-  return std::ranges::find(kOfNode, name) == std::end(kOfNode) && !name.ends_with(".class.path");
+bool becomes_controller(const Scenario& scenario, const std::string& node) {
+  return std::ranges::any_of(scenario.operations, [&](const Operation& each) {
+    return each.kind == OperationKind::kAddController && each.node == node;
+  });
 }
 
 }  // namespace
+
+std::string guest_log_directory(int64_t disk) {
+  return disk == 1 ? "/tmp/data" : fmt::format("/tmp/data-{}", disk);
+}
 
 std::string server_properties(const Scenario& scenario, size_t index,
                               std::span<const NodeEndpoints> nodes, const std::string& data) {
   const size_t brokers = scenario.cluster.brokers.size();
   const std::vector<int32_t> controllers = controllers_of(scenario);
-  const bool controls =
-      std::ranges::find(controllers, static_cast<int32_t>(index) + 1) != controllers.end();
+  const bool votes = scenario.cluster.is_voter(index);
+  // Kafka rejects a list of voters that lacks the controller itself.
+  const bool joins = !votes && becomes_controller(scenario, scenario.cluster.nodes()[index].id);
+  const bool controls = votes || joins;
   const bool serves = index < brokers;
   const auto listeners = [&](const Endpoint& clients, const Endpoint& others) {
     std::string text = serves ? "PLAINTEXT://" + clients.to_string() : std::string();
@@ -45,7 +50,7 @@ std::string server_properties(const Scenario& scenario, size_t index,
   };
   std::string voters;
   for (const int32_t id : controllers)
-    voters += fmt::format("{}{}@{}", voters.empty() ? "" : ",", id,
+    voters += fmt::format("{}{}{}", voters.empty() ? "" : ",", joins ? "" : fmt::format("{}@", id),
                           nodes[static_cast<size_t>(id) - 1].controllers.to_string());
   const std::string copies = std::to_string(std::min<size_t>(brokers, 3));
   const NodeEndpoints& own = nodes[index];
@@ -54,13 +59,15 @@ std::string server_properties(const Scenario& scenario, size_t index,
                         : controls ? "broker,controller"
                                    : "broker"},
       {"node.id", std::to_string(index + 1)},
-      {"controller.quorum.voters", voters},
+      {joins ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", voters},
       {"controller.listener.names", "CONTROLLER"},
       {"listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"},
       {"listeners", listeners(own.own_clients, own.own_controllers)},
       {"log.dirs", data},
       // Kafka's default of 3 would prevent the creation of these topics on fewer brokers.
       {"offsets.topic.replication.factor", copies},
+      {"share.coordinator.state.topic.replication.factor", copies},
+      {"share.coordinator.state.topic.min.isr", std::to_string(std::min<size_t>(brokers, 2))},
       {"transaction.state.log.replication.factor", copies},
       {"transaction.state.log.min.isr", std::to_string(std::min<size_t>(brokers, 2))},
   };
@@ -69,10 +76,10 @@ std::string server_properties(const Scenario& scenario, size_t index,
     settings["advertised.listeners"] = listeners(own.clients, own.controllers);
   const std::string rack = scenario.cluster.nodes()[index].rack;
   if (!rack.empty()) settings["broker.rack"] = rack;
-  for (const auto& [name, value] : scenario.cluster.config)
-    if (may_set(name)) settings[name] = value;
+  for (const auto& [name, value] : scenario.cluster.config) settings[name] = value;
   std::string text;
-  for (const auto& [name, value] : settings) text += name + "=" + value + "\n";
+  for (const auto& [name, value] : settings)
+    text += as_property(name, "=: \t\f") + "=" + as_property(value, "") + "\n";
   return text;
 }
 

@@ -20,9 +20,12 @@ struct NodeEndpoints {
   Endpoint own_controllers;
 };
 
+// Returns the log directory of a broker in the simulator on this disk, counted from 1.
+std::string guest_log_directory(int64_t disk);
+
 // Returns the configuration of node number `index` of Cluster::nodes(), counted from 0. `nodes` has
-// the endpoints of all nodes. `data` is the directory for logs. Settings of the scenario's
-// cluster.config take precedence, except those that say where the node is and what it may load.
+// the endpoints of all nodes. `data` is the value of log.dirs. Settings of the scenario's
+// cluster.config take precedence.
 std::string server_properties(const Scenario& scenario, size_t index,
                               std::span<const NodeEndpoints> nodes, const std::string& data);
 

@@ -3,12 +3,14 @@
 #include "scenarios/harness/run/session.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <tuple>
 #include <utility>
 
 #include "broker/history/machines.h"
 #include "broker/history/omissions.h"
+#include "broker/history/programs.h"
 #include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/build_world.h"
@@ -54,7 +56,15 @@ class Pacemaker {
     run_until(kernel_.now());
   }
 
+  // Unlike a timer of the kernel, this leaves no trace in the run before its time.
+  void call_at(Instant time, std::function<void()> call) { calls_.emplace(time, std::move(call)); }
+
   void run_until(Instant limit) {
+    while (!calls_.empty() && calls_.begin()->first <= limit) {
+      const auto call = calls_.extract(calls_.begin());
+      run_until(call.key());
+      if (!kernel_.is_stopped()) call.mapped()();
+    }
     while (next_ <= limit && !kernel_.is_stopped()) {
       kernel_.run_until(next_);
       next_ = next_ + interval_;
@@ -75,6 +85,7 @@ class Pacemaker {
   sim::Kernel& kernel_;
   Duration interval_;
   std::function<void()> look_;
+  std::multimap<Instant, std::function<void()>> calls_;
   Instant next_ = Instant::far_future();
 };
 
@@ -112,11 +123,15 @@ class Run {
     sim::Kernel& kernel = world_.kernel();
     const bool is_large = must_wait_for_partitions(scenario_);
     if (!is_large) begin_at(Instant{});
+    if (!scenario_.cluster.has_own_brokers())
+      for (const ThreadDump& dump : scenario_.cluster.thread_dumps)
+        pace_.call_at(Instant{} + dump.at, [this, &dump] { dump_threads(dump.node); });
     run_nodes_.start_brokers();
     run_nodes_.start_set_up();
     const Duration set_up_max = is_large ? kLargeSetUpMax : kSetUpMax;
     pace_.run_until(Instant{} + set_up_max,
                     [&] { return signals_.is_set_up || !signals_.set_up_error.empty(); });
+    if (kernel.is_stopped()) signals_.set_up_error = kernel.stop_reason();
     if (!signals_.is_set_up && signals_.set_up_error.empty())
       signals_.set_up_error = "the topics did not become usable";
     if (!signals_.is_set_up) return give_up("set-up: " + signals_.set_up_error);
@@ -222,6 +237,17 @@ class Run {
     result_.begin = begin - Instant{};
     signals_.workload_end = begin + scenario_.time + scenario_.settle + kTail;
     world_.schedule(result_.plan, begin);
+  }
+
+  void dump_threads(const std::string& name) {
+    for (size_t i = 0; i < scenario_.cluster.nodes().size(); ++i) {
+      sim::Node& node = world_.machine(NodeId{static_cast<int32_t>(i) + 1}).node;
+      if (!name.empty() && node.name() != name) continue;
+      if (auto* const broker = dynamic_cast<BrokerView*>(node.program()))
+        broker->dump_threads();
+      else
+        emit(node.probe(), 0, history::LinePrinted{.text = "(no thread dump: the node is down)"});
+    }
   }
 
   static Instant next_second(Instant now) {
@@ -375,6 +401,9 @@ RunResult Session::finish() {
   result.ledger = state.ledger.report();
   result.report =
       conclude(state.scenario, result.plan_class, result.ledger, state.checks->report());
+  if (!state.scenario.cluster.has_own_brokers() && !result.stopped_because.empty() &&
+      result.report.verdict == check::Verdict::kUnknown)
+    result.report.why_unknown = result.stopped_because;
   if (state.ends) state.ends->add_to(result.report);
   if (state.streams) state.streams->add_to(result.report);
   if (state.failed_requests) {

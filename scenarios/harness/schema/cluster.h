@@ -93,6 +93,11 @@ struct CpuModel {
   CpuCosts client_costs;
 };
 
+struct ThreadDump {
+  Duration at;       // since the nodes were first started
+  std::string node;  // empty: all brokers and controllers
+};
+
 // The value of Cluster::software for this project's own broker.
 inline constexpr std::string_view kOwnBroker = "faultline";
 
@@ -114,6 +119,9 @@ struct Cluster {
   ClockModel clocks;
   CpuModel cpu;
   bool whims = false;
+  // Only for real brokers.
+  std::vector<std::string> log_levels{};  // "INFO" or "LOGGER=INFO"
+  std::vector<ThreadDump> thread_dumps{};
 
   bool has_own_brokers() const { return software == kOwnBroker; }
 

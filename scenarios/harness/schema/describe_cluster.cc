@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The keys of "cluster".
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/software.h"
 
 namespace faultline::scenarios {
 
@@ -98,6 +99,29 @@ void describe_nodes(Visitor& v, Cluster& cluster) {
           cluster.voters, Names::kAnything);
 }
 
+void describe_thread_dump(Visitor& v, ThreadDump& dump) {
+  v.duration({.name = "at",
+              .doc = "The time as results print it: since the nodes were first started.",
+              .required = true},
+             dump.at, kPositiveTime);
+  v.text({.name = "node", .doc = "The broker or controller; without it, all of them."}, dump.node,
+         Names::kAnything);
+}
+
+void describe_diagnostics(Visitor& v, Cluster& cluster) {
+  v.texts({.name = "log_levels",
+           .doc = "Log levels of Apache Kafka instead of WARN: \"INFO\" for all loggers, or "
+                  "\"kafka.server=DEBUG\" for one. --app-output shows the log.",
+           .other_name = "log_level"},
+          cluster.log_levels, Names::kAnything);
+  v.list<ThreadDump>(
+      {.name = "thread_dumps",
+       .doc = "Times at which Apache Kafka prints the stacks of its threads (SIGQUIT). "
+              "--app-output shows them."},
+      cluster.thread_dumps, describe_thread_dump,
+      {.item = "thread dump", .shorthand = "at", .example = R"([{"at": "5s", "node": "b1"}])"});
+}
+
 }  // namespace
 
 void describe_cluster(Visitor& v, Cluster& cluster) {
@@ -120,7 +144,9 @@ void describe_cluster(Visitor& v, Cluster& cluster) {
   v.configs({.name = "config",
              .doc = "Kafka's broker configuration, with Kafka's names.",
              .without_effect = broker_configs_without_effect()},
-            cluster.config, metadata::broker_config_defs());
+            cluster.config,
+            cluster.has_own_brokers() ? metadata::broker_config_defs() : real_broker_config_defs());
+  describe_diagnostics(v, cluster);
   if (v.begin_object({.name = "disk", .doc = "The disk of each broker."})) {
     describe_disk(v, cluster.disk);
     v.end_object();

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/harness/schema/reader.h"
+#include "scenarios/harness/schema/software.h"
 #include "scenarios/harness/schema/suggest.h"
 
 namespace faultline::scenarios {
@@ -92,7 +93,7 @@ void Reader::configs(const Key& key, ConfigValues& values,
   std::vector<std::string_view> names;
   for (const metadata::ConfigDef& def : defs) names.push_back(def.name);
   for (const JsonMember& member : found->members) {
-    const metadata::ConfigDef* def = metadata::find_config(defs, member.key);
+    const metadata::ConfigDef* def = find_setting(defs, member.key);
     const std::string member_path = fmt::format("{}.{}", path, member.key);
     if (def == nullptr) {
       const auto ignored = std::ranges::find_if(

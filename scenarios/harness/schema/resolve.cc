@@ -131,7 +131,8 @@ void Resolver::ids() {
 void Resolver::configs(const ConfigValues& values, const std::string& path) {
   for (const auto& [name, value] : values) {
     const std::string at = fmt::format("{}.{}", path, name);
-    if (!is_obeyed(name)) warning(at, "this broker accepts the setting, but ignores it");
+    if (scenario_.cluster.has_own_brokers() && !is_obeyed(name))
+      warning(at, "this broker accepts the setting, but ignores it");
     if (is_only_dynamic(scenario_, name))
       warning(at, "has no effect with Kafka's rules: Kafka ignores this rate in server.properties");
   }

@@ -12,21 +12,14 @@ namespace {
 
 constexpr std::string_view kKafka = "kafka";
 
-// Operations that change the voters, which real brokers find in their configuration, and those that
-// delete records.
-constexpr OperationKind kUnsupported[] = {
-    OperationKind::kAddController, OperationKind::kRemoveController, OperationKind::kDeleteRecords};
-
-// These settings delete records. Only this project's own broker reports which ones.
-constexpr const char* kDeleting[] = {"cleanup.policy", "retention.ms", "retention.bytes"};
-
+constexpr std::string_view kLogLevels[] = {"OFF",  "FATAL", "ERROR", "WARN",
+                                           "INFO", "DEBUG", "TRACE"};
 // These faults need a disk that knows each of its pages. The pages of real files belong to the
 // kernel of this machine.
 constexpr sim::FaultKind kUnsupportedFaults[] = {
     sim::FaultKind::kLatentSectorError, sim::FaultKind::kBitRot,
     sim::FaultKind::kMisdirectedWrite,  sim::FaultKind::kWriteBackError,
-    sim::FaultKind::kReadOnly,          sim::FaultKind::kLostWrite,
-    sim::FaultKind::kDiskDeath};
+    sim::FaultKind::kReadOnly,          sim::FaultKind::kLostWrite};
 
 std::string_view name_of(sim::BrokerRelease release) {
   return release_words()[static_cast<size_t>(release)].name;
@@ -59,6 +52,36 @@ void resolve_releases(const Scenario& scenario, const Places& places, Report& re
         fmt::format("the brokers must start with Apache Kafka {}, but their software is {}",
                     name_of(cluster.release), cluster.software),
         "--brokers kafka finds the releases that the scenario names");
+}
+
+bool is_log_level(std::string_view text) {
+  const size_t equals = text.find('=');
+  const std::string_view logger = text.substr(0, equals);
+  const auto is_of_name = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view("._$").contains(c);
+  };
+  return !logger.empty() && std::ranges::all_of(logger, is_of_name) &&
+         std::ranges::count(kLogLevels, text.substr(equals + 1)) > 0;
+}
+
+void resolve_diagnostics(const Cluster& cluster, const Places& places, Report& report) {
+  const auto check = [&](const std::string& path, bool is_valid, std::string mistake) {
+    if (!is_valid)
+      report.error(places.find(path), path, std::move(mistake));
+    else if (cluster.has_own_brokers())
+      report.warning(places.find(path), path, "has no effect without --brokers kafka");
+  };
+  for (size_t i = 0; i < cluster.log_levels.size(); ++i)
+    check(fmt::format("cluster.log_levels[{}]", i), is_log_level(cluster.log_levels[i]),
+          fmt::format("expected LEVEL or LOGGER=LEVEL; the levels are {}",
+                      fmt::join(kLogLevels, ", ")));
+  for (size_t i = 0; i < cluster.thread_dumps.size(); ++i) {
+    const std::string& node = cluster.thread_dumps[i].node;
+    check(fmt::format("cluster.thread_dumps[{}]", i),
+          node.empty() || std::ranges::count(cluster.nodes(), node, &Broker::id) > 0,
+          fmt::format("{} is neither a broker nor a controller", json_quoted(node)));
+  }
 }
 
 }  // namespace
@@ -109,12 +132,14 @@ void resolve_software(const Scenario& scenario, const Places& places, Report& re
     error("cluster.software", "must not be empty",
           "\"faultline\", \"kafka\", \"kafka-4.1.0\" or a command");
   resolve_releases(scenario, places, report);
+  resolve_diagnostics(scenario.cluster, places, report);
   if (scenario.cluster.has_own_brokers()) return;
   constexpr const char* kHint = "remove it, or use the project's own broker: \"faultline\"";
   const auto check_kind = [&](sim::FaultKind kind, const std::string& path) {
     if (std::ranges::find(kUnsupportedFaults, kind) != std::end(kUnsupportedFaults))
       error(path,
-            fmt::format("{} cannot be injected into real brokers (cluster.software)",
+            fmt::format("{} cannot be injected into real brokers (cluster.software): the simulator "
+                        "does not control the pages of their files",
                         sim::to_string(kind)),
             kHint);
   };
@@ -124,26 +149,18 @@ void resolve_software(const Scenario& scenario, const Places& places, Report& re
   for (const FaultBudget& budget : scenario.faults.random.budget)
     check_kind(budget.fault.kind,
                fmt::format("faults.random.budget.{}", sim::to_string(budget.fault.kind)));
-  for (size_t i = 0; i < scenario.operations.size(); ++i) {
-    const OperationKind kind = scenario.operations[i].kind;
-    if (std::ranges::find(kUnsupported, kind) != std::end(kUnsupported))
-      error(fmt::format("operations[{}].do", i),
-            fmt::format("{} is not supported on real brokers (cluster.software)",
-                        operation_name(kind)),
-            kHint);
-  }
-  if (scenario.cluster.disk.count > 1)
-    error("cluster.disk.count", "real brokers have one disk (cluster.software)", kHint);
   if (scenario.security.protocol != Protocol::kPlaintext)
-    error("security.protocol", "real brokers only support PLAINTEXT (cluster.software)", kHint);
+    error("security.protocol",
+          "real brokers only support PLAINTEXT (cluster.software): the simulator gives them no "
+          "users or certificates",
+          kHint);
   if (!scenario.rules_off.empty())
     error("rules_off", "the rules of real brokers cannot be switched off (cluster.software)",
           kHint);
-  for (const Topic& topic : scenario.topics)
-    for (const char* name : kDeleting)
-      if (topic.config.contains(name))
-        error(fmt::format("topics.{}.config.{}", topic.name, name),
-              "records that a real broker deletes would look lost (cluster.software)", kHint);
+  for (const std::string& name : guarded_settings(scenario.cluster)) {
+    const std::string path = "cluster.config." + name;
+    report.warning(places.find(path), path, std::string(kGuardedWarning));
+  }
 }
 
 }  // namespace faultline::scenarios

@@ -26,6 +26,19 @@ std::string software_of(const Cluster& cluster, sim::BrokerRelease release);
 // Returns why the software of this cluster has no such release, or an empty string.
 std::string why_no_release(const Cluster& cluster, sim::BrokerRelease release);
 
+// Returns the settings that real brokers take: all of Kafka's, except those that say where a node
+// is. A name that ends with a dot stands for all names that begin with it.
+std::span<const metadata::ConfigDef> real_broker_config_defs();
+// Like metadata::find_config(), but also finds such beginnings of names.
+const metadata::ConfigDef* find_setting(std::span<const metadata::ConfigDef> defs,
+                                        std::string_view name);
+// Returns the settings that make a real broker load code, open other files or run commands. They
+// need --allow-commands.
+std::vector<std::string> guarded_settings(const Cluster& cluster);
+// The warning about each of them.
+inline constexpr std::string_view kGuardedWarning =
+    "has no effect here without --allow-commands: it names a class, a path or a command";
+
 // Reports keys that have no meaning for such brokers, or that the simulator cannot do to them. Used
 // by resolve().
 void resolve_software(const Scenario& scenario, const Places& places, Report& report);

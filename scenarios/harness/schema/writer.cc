@@ -8,6 +8,7 @@
 #include "broker/base/assert.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/software.h"
 #include "scenarios/harness/schema/units.h"
 
 namespace faultline::scenarios {
@@ -157,7 +158,7 @@ void Writer::configs(const Key& key, ConfigValues& values,
   JsonValue object{.type = JsonType::kObject};
   for (const auto& [name, text] : values) {
     if (std::ranges::find(shortened_, name) != shortened_.end()) continue;
-    const metadata::ConfigDef* def = metadata::find_config(defs, name);
+    const metadata::ConfigDef* def = find_setting(defs, name);
     ASSERT(def != nullptr);
     object.members.push_back({.key = name, .key_place = {}, .value = config_value(*def, text)});
   }

@@ -130,6 +130,9 @@ int64_t close_range(Caller& caller) {
   }
   caller.system.changed();
   SystemCall rest = caller.call();
+  rest.args[0] = std::max<uint64_t>(first, kGuestFilesEnd);
+  if (caller.system.options.command.files_end > kGuestFilesEnd && rest.args[0] <= last)
+    caller.perform(rest);
   rest.args[0] = std::max<uint64_t>(first, kLowFilesEnd);
   rest.args[1] = std::min<uint64_t>(last, kKernelFilesEnd - 1);
   if (rest.args[0] > rest.args[1]) return 0;
@@ -158,7 +161,7 @@ int64_t duplicate_to(Caller& caller) {
     return caller.perform(plain);
   }
   const FileNumber file = descriptors.number_of(from);
-  if (file == kNoFile) return -EBADF;
+  if (file == kNoFile || to >= kGuestFilesEnd) return -EBADF;
   if (!is_low(to) && to < kFirstGuestFile) {
     caller.system.refuse("dup2", "pipes and sockets cannot become descriptors 16 to 511");
     return -EBADF;

@@ -78,7 +78,8 @@ int64_t tell_limit(Caller& caller) {
   if (caller.arg(resource) == RLIMIT_NOFILE) {
     const uint64_t to = has_process ? caller.arg(3) : caller.arg(1);
     const bool is_question = has_process || caller.call().number == SYS_getrlimit;
-    if (is_question) caller.memory().put(to, rlimit{kGuestFilesEnd, kGuestFilesEnd});
+    const auto end = static_cast<rlim_t>(caller.system.options.command.files_end);
+    if (is_question) caller.memory().put(to, rlimit{end, end});
     return 0;
   }
   SystemCall call = caller.call();

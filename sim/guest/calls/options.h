@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,11 @@ class GuestDisk {
 
 struct Options {
   Command command;
+  // If set, these are called when the guest prints, when it has created, renamed or deleted a path,
+  // and when it has run out of descriptors.
+  std::function<void(std::string_view text)> on_printed{};
+  std::function<void(const std::string& path)> on_name_changed{};
+  std::function<void()> on_no_descriptor{};
   std::string name;  // name of its machine
   // Machines that it can address by name; the n-th has the address 10.7.0.n.
   std::vector<std::string> hosts;

@@ -23,7 +23,7 @@ constexpr uint64_t kPolledMax = kGuestFilesEnd;
 // Returns the events of a file. Files that the kernel serves are always ready.
 uint32_t events_of(const Caller& caller, int descriptor) {
   const File* const file = caller.process().descriptors.find(descriptor);
-  const bool is_kernels = descriptor >= kLowFilesEnd && descriptor < kKernelFilesEnd;
+  const bool is_kernels = is_of_kernel(descriptor);
   if (file == nullptr) return is_kernels ? POLLIN | POLLOUT : POLLNVAL;
   uint32_t events = file->events();
   if ((events & POLLIN) != 0) events |= POLLRDNORM;
@@ -122,8 +122,7 @@ int64_t make_set(Caller& caller) {
 int64_t change_set(Caller& caller) {
   auto* const set = caller.file_as<EventSet>();
   const FileNumber file = caller.process().descriptors.number_of(caller.descriptor(2));
-  const bool is_kernels =
-      caller.descriptor(2) >= kLowFilesEnd && caller.descriptor(2) < kKernelFilesEnd;
+  const bool is_kernels = is_of_kernel(caller.descriptor(2));
   if (set == nullptr || (file == kNoFile && !is_kernels)) return -EBADF;
   if (file == kNoFile) return -EPERM;  // as for a file on a disk
   epoll_event event{};

@@ -28,13 +28,15 @@ std::vector<sock_filter> action_of(const HeldCall& call, bool lays_out_memory) {
     case Held::kRefused: return {leave(SECCOMP_RET_ERRNO | ENOSYS)};
     case Held::kByDescriptor:
       return {load(kFirstArgument),
-              {BPF_JMP | BPF_JGE | BPF_K, 3, 0, 0x80000000},  // AT_FDCWD and other negative values
+              {BPF_JMP | BPF_JGE | BPF_K, 3, 0, uint32_t{kGuestFilesEnd}},  // also negative values
               {BPF_JMP | BPF_JGE | BPF_K, 1, 0, uint32_t{kKernelFilesEnd}},
               {BPF_JMP | BPF_JGE | BPF_K, 1, 0, uint32_t{kLowFilesEnd}},
               leave(SECCOMP_RET_TRACE),
               leave(SECCOMP_RET_ALLOW)};
     case Held::kForFaults:
       return {load(kFirstArgument),
+              {BPF_JMP | BPF_JGE | BPF_K, 4, 0, 0x80000000},  // negative values
+              {BPF_JMP | BPF_JGE | BPF_K, 2, 0, uint32_t{kGuestFilesEnd}},
               {BPF_JMP | BPF_JGE | BPF_K, 2, 0, uint32_t{kKernelFilesEnd}},
               {BPF_JMP | BPF_JGE | BPF_K, 0, 1, uint32_t{kLowFilesEnd}},
               leave(SECCOMP_RET_TRACE),

@@ -11,9 +11,10 @@
 
 namespace faultline::guest {
 
-// Descriptors below kLowFilesEnd and from kFirstGuestFile on belong to the simulator; those in
-// between belong to the kernel, so that reading files does not stop the guest. The simulator needs
-// the low ones because programs replace their standard streams by pipes, and shells a few more.
+// Descriptors below kLowFilesEnd, and from kKernelFilesEnd up to kGuestFilesEnd, belong to the
+// simulator; the others belong to the kernel, so that reading files does not stop the guest. The
+// simulator needs the low ones because programs replace their standard streams by pipes, and shells
+// a few more.
 inline constexpr int kLowFilesEnd = 16;
 inline constexpr int kKernelFilesEnd = 496;
 inline constexpr int kSharedPagesFile = kKernelFilesEnd;  // open in every guest
@@ -21,7 +22,8 @@ inline constexpr int kFirstGuestFile = 512;
 inline constexpr int kGuestFilesEnd = 1024;  // the limit of select()
 
 constexpr bool is_of_kernel(int descriptor) {
-  return descriptor >= kLowFilesEnd && descriptor < kKernelFilesEnd;
+  return (descriptor >= kLowFilesEnd && descriptor < kKernelFilesEnd) ||
+         descriptor >= kGuestFilesEnd;
 }
 
 enum class Held : uint8_t {

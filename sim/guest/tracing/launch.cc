@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/guest/tracing/launch.h"
 
+#include <algorithm>
 #include <cstring>
 
 #include <errno.h>
@@ -41,11 +42,12 @@ struct Birth {
   bool fixes_addresses;
   sock_fprog filter;
   int shared_pages;
+  int files_end;
 };
 
 // Sets up descriptors as held_filter.h describes, so that the kernel hands out none of the
 // simulator's.
-bool arrange_files(int shared_pages) {
+bool arrange_files(int shared_pages, int files_end) {
   rlimit files{kGuestFilesEnd, kGuestFilesEnd};
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = files.rlim_max;
@@ -56,7 +58,11 @@ bool arrange_files(int shared_pages) {
     if (dup2(nothing, file) < 0) return false;
   syscall(SYS_close_range, kLowFilesEnd, kSharedPagesFile - 1, 0);
   syscall(SYS_close_range, kSharedPagesFile + 1, ~0U, 0);
-  files = {kKernelFilesEnd, kKernelFilesEnd};
+  rlim_t end = std::min(static_cast<rlim_t>(files_end), files.rlim_max);
+  if (end <= kGuestFilesEnd) end = kKernelFilesEnd;
+  for (int file = kSharedPagesFile + 1; file < kGuestFilesEnd && end > kGuestFilesEnd; ++file)
+    if (dup2(0, file) < 0) return false;
+  files = {end, end};
   return setrlimit(RLIMIT_NOFILE, &files) == 0;
 }
 
@@ -69,7 +75,7 @@ bool arrange_files(int shared_pages) {
   // Exec would keep ignored signals ignored.
   for (int each = 1; each < NSIG; ++each) signal(each, SIG_DFL);
   if (*birth.folder != '\0' && chdir(birth.folder) != 0) _exit(kNoFolder);
-  if (!arrange_files(birth.shared_pages)) _exit(kNotStarted);
+  if (!arrange_files(birth.shared_pages, birth.files_end)) _exit(kNotStarted);
   if (birth.fixes_addresses) personality(ADDR_NO_RANDOMIZE);
   prctl(PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0);
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
@@ -110,7 +116,8 @@ Result<pid_t> launch(const Command& command, std::span<const HeldCall> held, boo
                     .folder = command.folder.c_str(),
                     .fixes_addresses = !lays_out_memory,
                     .filter = {static_cast<unsigned short>(filter.size()), filter.data()},
-                    .shared_pages = shared_pages};
+                    .shared_pages = shared_pages,
+                    .files_end = command.files_end};
   const pid_t pid = fork();
   if (pid == 0) become(birth);
   if (pid < 0) return fail(ErrorCode::kIo, std::string("cannot fork: ") + std::strerror(errno));

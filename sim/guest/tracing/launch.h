@@ -18,6 +18,7 @@ struct Command {
   std::vector<std::string> environment;  // "NAME=value"
   std::string folder;                    // working directory; empty: the current one
   bool lays_out_memory = false;          // as if can_fix_addresses() returned false
+  int files_end = kGuestFilesEnd;        // limit of descriptors, if this machine permits so many
 };
 
 // Returns whether address randomization can be turned off. The default rules of containers forbid

@@ -13,6 +13,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "scenarios/harness/guest/broker_output.h"
 #include "tests/sim/guest/may_hold.h"
 
 namespace faultline::real {
@@ -118,8 +119,7 @@ TEST_F(KafkaSoftware, prints_its_logs_in_every_release) {
   const Result<BrokerSoftware> found = find_guest_software("kafka-9.4");
   ASSERT_TRUE(found) << found.error().detail;
   for (const std::string name : {"log4j2.properties", "log4j.properties"}) {
-    ASSERT_TRUE(found->files.contains(name));
-    EXPECT_THAT(found->files.at(name), HasSubstr("WARN"));
+    EXPECT_THAT(scenarios::log_settings({})[name], HasSubstr("WARN"));
     EXPECT_THAT(found->words, Contains(::testing::EndsWith("/tmp/" + name)));
   }
 }

@@ -54,7 +54,10 @@ class Folder : public ::testing::Test {
       fs::canonical(::testing::TempDir()) / ("broker-parts-" + std::to_string(::getpid()));
 };
 
-class Segments : public Folder {};
+class Segments : public Folder {
+ protected:
+  AllLogBounds bounds_;
+};
 
 TEST_F(Segments, are_followed_while_they_grow_roll_and_are_cut) {
   SegmentReader log(path("t-0"));
@@ -63,10 +66,12 @@ TEST_F(Segments, are_followed_while_they_grow_roll_and_are_cut) {
   EXPECT_TRUE(log.read().empty());
 
   append("t-0/00000000000000000000.log", batch(0, 2) + batch(2, 1) + batch(3, 1).substr(0, 50));
+  log.list();
   EXPECT_EQ(log.read().size(), 2U) << "the third batch is incomplete";
   EXPECT_EQ(log.end(), 3);
   append("t-0/00000000000000000000.log", batch(3, 1).substr(50));
   append("t-0/00000000000000000004.log", batch(4, 3));
+  log.list();
   const std::vector<SegmentBatch> more = log.read();
   ASSERT_EQ(more.size(), 2U);
   EXPECT_EQ(more[1].file, "00000000000000000004.log");
@@ -76,6 +81,7 @@ TEST_F(Segments, are_followed_while_they_grow_roll_and_are_cut) {
 
   fs::remove(path("t-0/00000000000000000004.log"));
   fs::resize_file(path("t-0/00000000000000000000.log"), batch(0, 2).size());
+  log.list();
   EXPECT_TRUE(log.was_cut());
   EXPECT_EQ(log.end(), 2);
   EXPECT_TRUE(log.read().empty());
@@ -96,7 +102,7 @@ TEST_F(Segments, a_leader_begins_when_it_has_stored_its_epoch) {
   const TopicPartition state{"__transaction_state", 3};
   fs::create_directory(path(state.to_string()));
   faultline::testing::KeepingProbe events;
-  LogWatcher watcher(events, {}, root_ + "/data");
+  LogWatcher watcher(events, {}, {root_ + "/data"}, bounds_);
   watcher.expect_leader(state, 5);
   watcher.look();
   append(state.to_string() + "/leader-epoch-checkpoint", "0\n1\n4 0\n");
@@ -123,16 +129,16 @@ TEST_F(Segments, watermarks_of_followers_are_those_that_they_store) {
   append("t-0/00000000000000000000.log", batch(0, 5));
   append("replication-offset-checkpoint", "0\n1\nt 0 7\n");
   faultline::testing::KeepingProbe events;
-  LogWatcher watcher(events, scenario, root_ + "/data");
+  LogWatcher watcher(events, scenario, {root_ + "/data"}, bounds_);
   EXPECT_EQ(events.all<history::LogRecovered>().at(0).high_watermark, 5) << "the end of the log";
   watcher.end_leader(id, 3);
-  watcher.look();
+  watcher.name_changed("replication-offset-checkpoint.tmp");
   EXPECT_TRUE(events.all<history::WatermarkMoved>().empty());
 
   fs::remove(path("replication-offset-checkpoint"));
   append("replication-offset-checkpoint", "0\n1\nt 0 9\n");
-  watcher.look();
-  watcher.look();
+  watcher.name_changed("replication-offset-checkpoint.tmp");
+  watcher.name_changed("replication-offset-checkpoint.tmp");
   ASSERT_EQ(events.all<history::WatermarkMoved>().size(), 1u);
   EXPECT_EQ(events.all<history::WatermarkMoved>().front().offset, 9);
 }

@@ -71,7 +71,6 @@ Result<BrokerSoftware> find_software(const std::string& name) {
                         .words = {"/bin/sh", "-c", kBroker},
                         .mounts = {},
                         .defaults = {},
-                        .files = {},
                         .bootstrap = {}};
 }
 

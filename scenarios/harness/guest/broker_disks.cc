@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/guest/broker_disks.h"
+
+#include <filesystem>
+#include <fstream>
+
+#include "broker/log/directory_files.h"
+#include "scenarios/harness/run/server_properties.h"
+
+namespace faultline::scenarios {
+
+BrokerDisks::BrokerDisks(const Folders& folders, const std::string& temporary,
+                         const DiskModel& model, sim::Machine& machine)
+    : machine_(machine) {
+  for (int64_t disk = 1; disk <= std::ssize(machine.other_disks) + 1; ++disk) {
+    const std::string name = std::filesystem::path(guest_log_directory(disk)).filename();
+    Directory& made = directories_.emplace_back(Directory{.path = temporary + "/" + name});
+    std::error_code ignored;
+    std::filesystem::create_directory(made.path, ignored);
+    made.files = std::make_unique<DurableFolder>(
+        made.path, folders.beside("." + machine.node.name() + "/" + name), model,
+        machine.disk_number(disk).core().seed(), machine);
+    made.faults = std::make_unique<FolderFaults>(*made.files, machine, disk);
+  }
+}
+
+void BrokerDisks::format(const std::string& bootstrap) {
+  const int32_t node = machine_.node.id().value;
+  for (const Directory& each : directories_) {
+    std::error_code ignored;
+    if (!std::filesystem::is_empty(each.path, ignored)) continue;
+    std::ofstream(each.path + "/meta.properties") << log::format_meta_properties(
+        {.cluster_id = "gdLWwLPKQXKRbLvtW1G2tA",
+         .node_id = node,
+         .directory_id = Uuid::from_words(mix64(++formatted_), mix64(static_cast<uint64_t>(node))),
+         .others = {}});
+    if (!bootstrap.empty()) std::ofstream(each.path + "/bootstrap.checkpoint") << bootstrap;
+    each.files->settle();
+  }
+}
+
+const BrokerDisks::Directory& BrokerDisks::directory_of(const std::string& path) const {
+  for (const Directory& each : directories_)
+    if (path == each.path || path.starts_with(each.path + "/")) return each;
+  return directories_.front();
+}
+
+std::vector<std::string> BrokerDisks::paths() const {
+  std::vector<std::string> paths;
+  for (const Directory& each : directories_) paths.push_back(each.path);
+  return paths;
+}
+
+std::string BrokerDisks::log_dirs() const {
+  std::string text = guest_log_directory(1);
+  for (int64_t disk = 2; disk <= std::ssize(directories_); ++disk)
+    text += "," + guest_log_directory(disk);
+  return text;
+}
+
+void BrokerDisks::write_back() {
+  for (const Directory& each : directories_) each.files->write_back();
+}
+
+bool BrokerDisks::has_faults() const {
+  for (int64_t disk = 1; disk <= std::ssize(directories_); ++disk)
+    if (!machine_.disk_number(disk).core().faults().all_effects().empty()) return true;
+  return false;
+}
+
+uint64_t BrokerDisks::lose_power(uint64_t fault, const sim::PowerLossRules& rules) {
+  uint64_t bytes = 0;
+  for (const Directory& each : directories_) bytes += each.files->lose_power(fault, rules);
+  return bytes;
+}
+
+uint64_t BrokerDisks::replace_disk() {
+  uint64_t bytes = 0;
+  for (const Directory& each : directories_) bytes += each.files->replace_disk();
+  return bytes;
+}
+
+uint64_t BrokerDisks::replace_dead(const sim::SimDisk& disk) {
+  for (size_t i = 1; i < directories_.size(); ++i)
+    if (machine_.other_disks[i - 1].get() == &disk) return directories_[i].files->wipe("disk_lost");
+  return directories_.front().files->replace_disk();
+}
+
+}  // namespace faultline::scenarios
