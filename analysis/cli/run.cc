@@ -28,6 +28,20 @@ Result<sim::RunFile> load_run(const std::string& path) {
   return sim::decode_run(as_bytes(bytes));
 }
 
+// Returns the command that repeats the run.
+std::string command_again(const RunVerbOptions& options, const scenarios::Scenario& scenario,
+                          uint64_t seed, const Console& console) {
+  std::string again = "faultline replay " + shell_quoted(options.out);
+  if (options.out.empty()) {
+    again = fmt::format("faultline run {} --seed {}", shell_quoted(options.file), seed);
+    if (!options.plan.empty()) again += " --plan " + shell_quoted(options.plan);
+    for (const std::string& set : options.sets) again += " --set " + shell_quoted(set);
+    again += apps_again(console);
+  }
+  if (!options.out.empty()) again += permission_for(scenario);
+  return again;
+}
+
 }  // namespace
 
 Exit run(const RunVerbOptions& options, const Console& console) {
@@ -73,14 +87,6 @@ Exit run(const RunVerbOptions& options, const Console& console) {
              !save(options.app_output, Content::kPrintedLines, printed.text(), console)) {
     return Exit::kNoInput;
   }
-  std::string again = "faultline replay " + shell_quoted(options.out);
-  if (options.out.empty()) {
-    again = fmt::format("faultline run {} --seed {}", shell_quoted(options.file), seed);
-    if (!options.plan.empty()) again += " --plan " + shell_quoted(options.plan);
-    for (const std::string& set : options.sets) again += " --set " + shell_quoted(set);
-    again += apps_again(console);
-  }
-  if (!options.out.empty()) again += permission_for(*scenario);
   if (options.json) {
     const std::string json =
         add_queues(omissions.add_to(search::run_json(scenario->name, result)), queues.list());
@@ -91,7 +97,8 @@ Exit run(const RunVerbOptions& options, const Console& console) {
       console.print(fmt::format("  brokers   {}\n", printed.brokers()));
     console.print(account_text(result.report.account, queues.list(), console));
     console.print(omissions.text(console));
-    console.print(fmt::format("  replay    {}\n", again));
+    console.print(
+        fmt::format("  replay    {}\n", command_again(options, *scenario, seed, console)));
     console.print(rules_text(*scenario, console, options.verbose));
     console.print(run_text(played, result, console, options.verbose));
   }

@@ -76,16 +76,16 @@ class ApplicationObserver final : public guest::GuestObserver {
   WireTap tap_;
 };
 
-class ApplicationProgram final : public sim::Program {
+class ApplicationProgram final : public sim::Program, private FolderDisk {
  public:
   ApplicationProgram(Env& env, const Client& client, guest::Options options, ApplicationLife& life,
                      RunSignals& signals)
-      : life_(life),
+      : FolderDisk(env, life.cluster->disk, /*can_fail=*/true),
+        life_(life),
         time_(env, client, signals.begin, signals.workload_end),
         has_stop_(client.stop.has_value()),
         scope_(env.executor) {
-    if (life.files)
-      options.disk = &disk_.emplace(env, *life.files, *life.faults, life.cluster->disk);
+    if (life.files) options.disk = this;
     options.reports_effects = true;
     auto observer = std::make_unique<ApplicationObserver>(env, client, options, life, signals);
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
@@ -96,7 +96,7 @@ class ApplicationProgram final : public sim::Program {
     if (!slept) co_return;
     if (life_.has_ended || time_.is_over()) co_return co_await time_.rest();
     time_.note_start(kProgram, "application");
-    if (disk_) scope_.spawn(disk_->write_back());
+    if (life_.files) scope_.spawn(run_write_back());
     if (has_stop_) scope_.spawn(stop_in_time());
     co_await guest_->run();
   }
@@ -106,6 +106,10 @@ class ApplicationProgram final : public sim::Program {
   }
 
  private:
+  Folder folder_of(const std::string&) override { return {*life_.files, *life_.faults}; }
+  void synced(const std::string& path) override { life_.files->sync(path); }
+  void write_back() override { life_.files->write_back(); }
+
   Task<void> stop_in_time() {
     const Result<void> slept = co_await time_.sleep_until(time_.stop());
     if (slept) guest_->request_stop();
@@ -114,7 +118,6 @@ class ApplicationProgram final : public sim::Program {
   const ApplicationLife& life_;
   WorkingTime time_;
   const bool has_stop_;
-  std::optional<FolderDisk> disk_;
   std::unique_ptr<sim::Program> guest_;
   Scope scope_;  // last member: its tasks use the others
 };

@@ -8,7 +8,6 @@ import os
 import pathlib
 import pty
 import re
-import resource
 import signal
 import subprocess
 import sys
@@ -52,7 +51,8 @@ class Quick(Case):
         self.assertRegex(text, rf"120 producers +{sum(each['sent'] for each in account.values()):,} sent")
         self.assertEqual((len(account), text.count("worst: shop")), (120, 3))
         self.assertLess(len(text.splitlines()), 25)
-        self.assertRegex(self.call("run", file, "--set", "clients[every=producer].start=1h", code=2), "120 producers +0 sent")
+        early = json.loads(self.call("run", file, "--json", "--set", "clients[every=producer].stop=1s"))["account"]
+        self.assertLess(3 * sum(each["sent"] for each in early.values()), sum(each["sent"] for each in account.values()))
 
     def test_keys_that_are_never_sent_cost_nothing(self):
         for distribution in "uniform", "zipf":
@@ -64,9 +64,8 @@ class Quick(Case):
         file = self.scenario(client={"rate": "1000/s"}, until={"time": "20h"})
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)
-        with subprocess.Popen([FAULTLINE, verb, file], stdout=subprocess.PIPE, stderr=theirs, text=True,
-                              env={**os.environ, "TERM": "xterm"},
-                              preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (4 << 30, 4 << 30))) as process:
+        with subprocess.Popen(["prlimit", f"--as={4 << 30}", FAULTLINE, verb, file], stdout=subprocess.PIPE, stderr=theirs,
+                              text=True, env={**os.environ, "TERM": "xterm"}) as process:
             os.close(theirs)
             shown = ""
             while not re.search(r"s simulated .* left", shown):
