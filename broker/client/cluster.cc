@@ -145,7 +145,7 @@ Task<Result<const Cluster::Topic*>> Cluster::topic(std::string name) {
   co_return &found->second;
 }
 
-Task<Result<void>> Cluster::refresh(std::string name) {
+[[gnu::noinline]] Task<Result<void>> Cluster::refresh(std::string name) {
   Result<Connection*> connection = co_await any_connection();
   if (!connection) co_return std::unexpected(connection.error());
   const int version = (*connection)->version_of(wire::ApiKey::kMetadata);
@@ -212,7 +212,7 @@ Task<Result<Connection*>> Cluster::any_connection() {
   co_return connection;
 }
 
-Task<Result<Connection*>> Cluster::open(Endpoint endpoint) {
+[[gnu::noinline]] Task<Result<Connection*>> Cluster::open(Endpoint endpoint) {
   ConnectAttempts& attempts = attempts_[endpoint.to_string()];
   const int failures_before = attempts.failures;
   Result<Mutex::Guard> guard = co_await attempts.opening.lock();
@@ -248,9 +248,10 @@ void Cluster::disconnect(const Endpoint& endpoint, const Error& reason) {
 
 void Cluster::remove_closed_connections(const Endpoint& endpoint) {
   connections_.erase_if([&](const std::unique_ptr<Connection>& connection) {
+    if (connection->is_usable() || connection->users() > 0) return false;
     const bool may_be_new = connection->endpoint() != endpoint &&
                             attempts_[connection->endpoint().to_string()].opening.is_locked();
-    return !connection->is_usable() && connection->users() == 0 && !may_be_new;
+    return !may_be_new;
   });
 }
 

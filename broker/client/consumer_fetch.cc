@@ -154,6 +154,8 @@ Consumer::Asked Consumer::question_to(const PartitionLeader& leader,
   return part;
 }
 
+// One of these waits for each broker. The rare steps are `noinline`, which keeps their frames out
+// of its own.
 Task<void> Consumer::ask(std::vector<Asked> parts) {
   const std::span<Asked> all(parts);
   const int32_t whom = all.front().leader;
@@ -201,7 +203,7 @@ void Consumer::on_failure(std::span<const Asked> parts, const Error& error) {
     }
 }
 
-Task<Result<void>> Consumer::find_leaders(std::span<const Asked> parts) {
+[[gnu::noinline]] Task<Result<void>> Consumer::find_leaders(std::span<const Asked> parts) {
   std::set<std::string> topics;
   for (const Asked& part : parts) topics.insert(part.id.topic);
   for (const std::string& topic : topics) {

@@ -115,7 +115,7 @@ int64_t Consumer::reset_timestamp() const {
   return env_.clock.wall_now().to_ms() - config_.offset_reset_age.to_ms();
 }
 
-Task<Result<void>> Consumer::settle_positions(std::span<const Asked> parts) {
+[[gnu::noinline]] Task<Result<void>> Consumer::settle_positions(std::span<const Asked> parts) {
   std::vector<TopicPartition> without;
   for (const Asked& part : parts)
     if (!part.offset) without.push_back(part.id);
@@ -139,7 +139,8 @@ Task<Result<void>> Consumer::settle_positions(std::span<const Asked> parts) {
   co_return asked;
 }
 
-Task<Result<void>> Consumer::begin_where_the_group_is(std::span<const Asked> parts) {
+[[gnu::noinline]] Task<Result<void>> Consumer::begin_where_the_group_is(
+    std::span<const Asked> parts) {
   std::vector<TopicPartition> new_ones;
   for (const Asked& part : parts) new_ones.push_back(part.id);
   const int32_t generation = membership_->generation();

@@ -135,7 +135,7 @@ void ClientConnection::take_principal() {
   if (principal_.empty()) principal_ = kAnonymous;
 }
 
-Task<Result<void>> ClientConnection::ignore_client(Duration time) {
+[[gnu::noinline]] Task<Result<void>> ClientConnection::ignore_client(Duration time) {
   SleepUntil sleep = broker_.env.sleep(time);
   pending_sleep_ = &sleep;
   const Result<void> slept = co_await sleep;
@@ -180,7 +180,7 @@ Result<void> ClientConnection::check_size(size_t bytes) const {
                   " bytes before the login, more than sasl.server.max.receive.size allows");
 }
 
-Task<Result<void>> ClientConnection::take_memory() {
+[[gnu::noinline]] Task<Result<void>> ClientConnection::take_memory() {
   const size_t wanted = frames_.expected();
   RequestMemory& memory = broker_.request_memory;
   while (!memory.try_take(*this, wanted)) {

@@ -79,9 +79,10 @@ Task<Result<void>> resume_moves_to(log::LogManager* logs, ReplicaMoves* moves) {
 }  // namespace
 
 bool ImageChanges::concerns_settings_of(const std::string& topic) const {
-  return std::ranges::any_of(configs, [&topic](const metadata::ConfigResource& resource) {
-    return resource.type == metadata::ConfigResourceType::kBroker || resource.name == topic;
-  });
+  using metadata::ConfigResource;
+  using enum metadata::ConfigResourceType;
+  return std::ranges::binary_search(configs, kBroker, {}, &ConfigResource::type) ||
+         std::ranges::binary_search(configs, ConfigResource{kTopic, topic});
 }
 
 // Copies the partitions that concern this broker, and returns those that have changed. Coordinators

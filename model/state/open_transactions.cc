@@ -56,6 +56,7 @@ void OpenTransactions::on(const Moment& moment, const history::LogStartMoved& ev
 
 // A transaction that has lost its marker is open again.
 void OpenTransactions::cut(const LogKey& key, Offset end) {
+  if (!logs_.contains(key)) return;
   Log& log = logs_[key];
   if (log.mark >= end) log.marked = -1;
   while (!log.ended.empty() && log.ended.back().end_offset > end) {

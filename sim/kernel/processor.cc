@@ -62,9 +62,12 @@ void Processor::set_paused(bool is_paused) {
   }
 }
 
+// Of thousands of fibers that wake together, only those that have waited longest are candidates.
 void Processor::collect_ready(std::vector<Fiber*>& out) {
-  for (Fiber* fiber = ready_.empty() ? nullptr : &ready_.front(); fiber != nullptr;
-       fiber = ready_.next(*fiber))
+  constexpr size_t kCandidatesMax = 128;
+  const size_t end = out.size() + kCandidatesMax;
+  for (Fiber* fiber = ready_.empty() ? nullptr : &ready_.front();
+       fiber != nullptr && out.size() < end; fiber = ready_.next(*fiber))
     out.push_back(fiber);
 }
 

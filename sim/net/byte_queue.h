@@ -4,11 +4,11 @@
 #pragma once
 
 #include <algorithm>
-#include <deque>
 #include <utility>
 
 #include "broker/base/assert.h"
 #include "broker/base/bytes.h"
+#include "sim/net/ring.h"
 
 namespace faultline::sim {
 
@@ -72,7 +72,7 @@ class ByteQueue {
   }
 
  private:
-  std::deque<Slice> slices_;
+  Ring<Slice> slices_;
   size_t size_ = 0;
 };
 

@@ -236,7 +236,7 @@ void Flow::on_arrival() {
     if (owner_.take_segment(*this, segment)) continue;
     readable_ -= segment.size;
     if (segment.size > 0) causes_.pop_back();
-    Segment& lost = segments_.emplace_front(segment);
+    Segment& lost = segments_.push_front(segment);
     lost.state = SegmentState::kLost;
     lost.time = retransmission_time(now, lost.attempts);
     if (lost.kind == SegmentKind::kReset) drop_from(0);
@@ -249,7 +249,8 @@ void Flow::retry_held() {
   const Instant now = medium_.kernel.now();
   if (window_state_ == WindowState::kHeld) offer_window(now);
   bool has_held = false;
-  for (const Segment& segment : segments_) has_held |= segment.state == SegmentState::kHeld;
+  for (size_t i = 0; i < segments_.size(); ++i)
+    has_held |= segments_[i].state == SegmentState::kHeld;
   if (!has_held) return;
   retry_waiting(now);
   schedule_arrival();

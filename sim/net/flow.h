@@ -6,11 +6,11 @@
 // most one timed event per segment, and one per window update that a stalled sender waits for.
 #pragma once
 
-#include <deque>
 #include <optional>
 
 #include "sim/net/byte_queue.h"
 #include "sim/net/link.h"
+#include "sim/net/ring.h"
 
 namespace faultline::sim {
 
@@ -133,9 +133,9 @@ class Flow {
   size_t unsent_ = 0;
   size_t credit_;     // how many bytes the sender may still send
   size_t freed_ = 0;  // bytes read but not yet reported to the sender
-  std::deque<Segment> segments_;
-  std::deque<Cause> causes_;  // the events that caused the readable bytes
-  Instant write_time_{};      // no byte leaves before it was written
+  Ring<Segment> segments_;
+  Ring<Cause> causes_;    // the events that caused the readable bytes
+  Instant write_time_{};  // no byte leaves before it was written
   EventId write_cause_ = 0;
   uint64_t segments_made_ = 0;
   uint64_t reads_ = 0;

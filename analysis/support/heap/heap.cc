@@ -20,7 +20,7 @@
 namespace {
 
 constexpr size_t kStep = 16;
-constexpr size_t kPooledMax = 2048;
+constexpr size_t kPooledMax = 4080;
 constexpr size_t kClasses = kPooledMax / kStep + 1;
 constexpr size_t kChunkShift = 16;
 constexpr size_t kChunkBytes = size_t{1} << kChunkShift;

@@ -155,11 +155,12 @@ std::vector<std::string> demanded_errors(const Scenario& scenario) {
   for (const Fault& fault : scenario.faults.timeline)
     if (sim::traits(fault.kind).target == sim::FaultTarget::kClock)
       skew_ms += std::abs(fault.by.to_ms()) + fault.duration.to_ms();
+  std::map<std::string_view, const Topic*> topics;
+  for (const Topic& topic : scenario.topics) topics[topic.name] = &topic;
   for (const Client& client : scenario.clients)
-    for (const Topic& topic : scenario.topics) {
-      if (client.type != ClientType::kProducer ||
-          std::ranges::count(client.topics, topic.name) == 0)
-        continue;
+    for (const std::string& name : client.topics) {
+      if (client.type != ClientType::kProducer || !topics.contains(name)) continue;
+      const Topic& topic = *topics[name];
       const auto least = [&](const char* name) {
         return std::ranges::min(topic_integers(scenario, topic, name));
       };

@@ -173,10 +173,10 @@ std::vector<TopicPartition> ClientBuilder::partitions_of(const Client& client) c
   for (const AssignedPartition& each : client.assignment)
     partitions.push_back({each.topic, static_cast<int32_t>(each.partition)});
   if (!partitions.empty()) return partitions;
+  const std::set<std::string_view> names(client.topics.begin(), client.topics.end());
   for (const Topic& topic : scenario_.topics)
-    for (const std::string& name : client.topics)
-      for (int64_t i = 0; name == topic.name && i < topic.partitions; ++i)
-        partitions.push_back({topic.name, static_cast<int32_t>(i)});
+    for (int64_t i = 0; names.contains(topic.name) && i < topic.partitions; ++i)
+      partitions.push_back({topic.name, static_cast<int32_t>(i)});
   return partitions;
 }
 

@@ -8,10 +8,10 @@ namespace faultline::scenarios {
 namespace {
 
 // In bytes, fitted to the runs of `./dev bench scale`.
-constexpr double kOfReplica = 13'000;
+constexpr double kOfReplica = 19'000;
 constexpr double kOfPartitionInImage = 400;
-constexpr double kOfConnection = 12'000;
-constexpr double kOfRecord = 1'200;
+constexpr double kOfConnection = 20'000;
+constexpr double kOfRecord = 1'000;
 constexpr double kEventsOfRecord = 3'000;
 constexpr double kEventsOfIdleSecond = 500;  // on a connection
 
