@@ -23,6 +23,12 @@ if(FAULTLINE_TESTS)
   add_test(NAME kafka.beside
     COMMAND Python3::Interpreter -B -m unittest beside_kafka_test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
   set_tests_properties(kafka.beside PROPERTIES LABELS unit)
+  # Its tests with Apache Kafka are part of the turn beside-kafka of CI.
+  if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    add_test(NAME kafka.real_brokers
+             COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/real_brokers_test.py" $<TARGET_FILE:faultline> Commands)
+    set_tests_properties(kafka.real_brokers PROPERTIES LABELS sim)
+  endif()
   # Runs the plans for a layout with kafka-reassign-partitions.
   add_test(NAME kafka.reassign
            COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/reassign_test.py" $<TARGET_FILE:faultline>

@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the scenarios of scenarios/beside-kafka in the simulator and on Apache Kafka, and compares the outcomes.
+"""Runs scenarios on this project's broker and on Apache Kafka, and compares the outcomes.
 
-Usage: beside_kafka.py FAULTLINE [--only NAME,..] [--acks all,1] [--seeds N] [--keep FOLDER] [--write] [--brokers kafka]
-Each run on Apache Kafka takes a minute or two, because its faults last in real time. With --keep its result is stored in the
+By default, these are all shipped scenarios and templates, in simulated time: see beside_shipped.py.
+
+With --real-time, they are those of scenarios/beside-kafka. Each run on Apache Kafka then takes a minute or two,
+because its faults last in real time. With --keep its result is stored in the
 folder, and a stored result is reused. --write updates the table in docs/beside-kafka.md.
 
 With --brokers, Apache Kafka runs in simulated time, too. Both kinds of brokers then meet the same faults, with N seeds for
@@ -21,10 +23,12 @@ import subprocess
 import sys
 from typing import Any
 
+import beside_shipped
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCENARIOS = ROOT / "scenarios" / "beside-kafka"
 PAGE = ROOT / "docs" / "beside-kafka.md"
-BEGIN, END = "<!-- measured: ./dev beside-kafka --write -->", "<!-- end of measured -->"
+BEGIN, END = "<!-- measured: ./dev beside-kafka --real-time --write -->", "<!-- end of measured -->"
 PRODUCER, PARTITION = "p1", "orders-0"
 RATIO_MAX = 1.5
 # A shorter silence is a pause of a busy machine, or the wait for the next record.
@@ -34,6 +38,7 @@ EXPERIMENTS = ["leader-killed", "leader-paused", "follower-gone", "two-gone", "c
                "replica-moved"]
 RUNS = 5  # of this project's broker for each one of Apache Kafka
 SEEDS_BEGIN, SEEDS_END = "<!-- measured: ./dev beside-kafka --brokers kafka --write -->", "<!-- end of measured seeds -->"
+SHIPPED_BEGIN, SHIPPED_END = "<!-- measured: ./dev beside-kafka --write -->", "<!-- end of measured scenarios -->"
 FAULTS: dict[str, dict[str, Any]] = {
     "kill": {"restart_after": "2s"},
     "stop": {"restart_after": "2s"},
@@ -246,20 +251,31 @@ def compare_seeds(options: argparse.Namespace) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev beside-kafka", description=(__doc__ or "").splitlines()[0])
     parser.add_argument("faultline", help=argparse.SUPPRESS)
-    parser.add_argument("--only", default=",".join(EXPERIMENTS))
+    parser.add_argument("--only", default="", help="names with commas between them; a template is init:NAME")
+    parser.add_argument("--replay", choices=["missing", "different", "all", "none"], default="missing",
+                        help="the scenarios that Kafka plays; the others have their outcome from tests/kafka/on_kafka.jsonl")
+    parser.add_argument("--timeout", type=int, default=900, help="seconds for each run of a shipped scenario")
+    parser.add_argument("--check", action="store_true", help="fail unless the brokers agree in every scenario")
+    parser.add_argument("--real-time", action="store_true", help="run scenarios/beside-kafka on real ports instead")
     parser.add_argument("--acks", default="all,1")
     parser.add_argument("--seeds", type=int, default=5, help="number of simulated runs for each experiment")
     parser.add_argument("--keep", help="folder in which to keep the results of Apache Kafka")
     parser.add_argument("--write", action="store_true", help="write the table to docs/beside-kafka.md")
-    parser.add_argument("--brokers", help="run Apache Kafka in simulated time, for example kafka or kafka-4.1.0")
+    parser.add_argument("--brokers", help="run five faults with many seeds instead, for example on kafka or kafka-4.1.0")
     options = parser.parse_args()
     if options.brokers:
         compare_seeds(options)
         return 0
+    if not options.real_time:
+        rows = beside_shipped.compare(options)
+        print(beside_shipped.table(rows))
+        if options.write and not options.only:
+            write(beside_shipped.table(rows) + "\n", SHIPPED_BEGIN, SHIPPED_END)
+        return int(options.check and any(row[0] != "agree" for row in rows.values()))
     lines = ["| experiment | acks | not acked: simulated / Kafka | lost | leaders | silence simulated, s | Kafka | ratio | outcome |",
              "|---|---|---|---|---|---|---|---|---|"]
     print("\n".join(lines), flush=True)
-    for name in options.only.split(","):
+    for name in options.only.split(",") if options.only else EXPERIMENTS:
         for acks in options.acks.split(","):
             real = play_on_kafka(options, name, acks)
             lines.append(row(name, acks, play_simulated(options, name, acks, real), real))

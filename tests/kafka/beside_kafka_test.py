@@ -9,6 +9,7 @@ from typing import Any
 from unittest import mock
 
 import beside_kafka as beside
+import beside_shipped as shipped
 
 
 def run(leaders: str = "b1 b2", **changes: Any) -> beside.Run:
@@ -88,6 +89,36 @@ class Table(unittest.TestCase):
             beside.play_seed(options, "kill", 8)
             self.assertEqual(1, len([more for more in played if "kafka-4.4.0" in more]))
             self.assertTrue((pathlib.Path(folder) / "kill-8.json").exists())
+
+
+def outcome(ms: int = 20000, cause: str = "failover", **damage: int) -> shipped.Json:
+    return {"damage": damage, "stalls": {"writes": [ms, cause]}, "controller": "b1", "unknown": ""}
+
+
+class Shipped(unittest.TestCase):
+    def test_brokers_agree_on_kinds_of_damage_and_within_a_quarter_or_three_seconds(self) -> None:
+        for ours, real, found in ((outcome(25000, lost=1), outcome(lost=70), []), (outcome(25001), outcome(), ["writes"]),
+                                  (outcome(3100, ""), outcome(100, ""), []), (outcome(100, ""), outcome(3101, ""), ["writes"]),
+                                  (outcome(lost=1), outcome(doubled=1), ["doubled", "lost"]),
+                                  (outcome(cause="no-quorum"), outcome(), ["cause for writes"]),
+                                  (outcome(), {**outcome(), "unknown": "set-up"}, ["verdict"])):
+            self.assertEqual(found, shipped.differences(ours, real))
+
+    def test_replicas_are_pinned_across_racks(self) -> None:
+        brokers = [{"id": name, "rack": name[0]} for name in ("a1", "a2", "b1", "b2")]
+        topics = {"t": {"partitions": 2, "replication": 2}, "own": {"replicas": [["a1"]]}}
+        self.assertEqual({'topics["t"].replicas': [["a1", "b1"], ["b1", "a2"]]},
+                         shipped.pinned({"cluster": {"brokers": brokers}, "topics": topics}))
+
+    def test_kafka_plays_only_what_is_missing_changed_or_asked_for(self) -> None:
+        options = argparse.Namespace(faultline="", write=True)
+        kafka = mock.Mock(side_effect=[outcome(lost=1), outcome()])
+        with tempfile.TemporaryDirectory() as folder, mock.patch.multiple(
+                shipped, KEPT=pathlib.Path(folder) / "kept", refusal=lambda *_: "", play_ours=lambda *_: outcome(), play_on_kafka=kafka):
+            for text, replay, result, calls in (("a", "none", "not played", 0), ("a", "missing", "differ: lost", 1),
+                                                ("a", "missing", "differ: lost", 1), ("a", "different", "agree", 2),
+                                                ("a", "different", "agree", 2), ("b", "none", "not played", 2)):
+                self.assertEqual((result, calls), (shipped.row_of(options, shipped.Case("x", text, {}, 0), replay)[0], kafka.call_count))
 
 
 if __name__ == "__main__":

@@ -5,9 +5,34 @@
 #include <fstream>
 
 #include "broker/log/directory_files.h"
+#include "broker/metadata/snapshot.h"
+#include "broker/quorum/voters.h"
+#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/server_properties.h"
 
 namespace faultline::scenarios {
+namespace {
+
+Uuid directory_id(int32_t node, uint64_t number) {
+  return Uuid::from_words(mix64(number), mix64(static_cast<uint64_t>(node)));
+}
+
+// As `kafka-storage format --initial-controllers`.
+void write_first_voters(const Scenario& scenario, const std::string& directory) {
+  quorum::VoterSet voters;
+  for (const int32_t node : controllers_of(scenario))
+    voters[node] = {directory_id(node, 1),
+                    {scenario.cluster.nodes()[static_cast<size_t>(node) - 1].id, kControllerPort}};
+  const metadata::SnapshotFacts facts{.id = {0, 0}, .voters = quorum::to_record(voters)};
+  const std::string folder = directory + "/__cluster_metadata-0";
+  std::error_code ignored;
+  std::filesystem::create_directory(folder, ignored);
+  std::ofstream(folder + "/" + metadata::snapshot_name(facts.id), std::ios::binary)
+      << metadata::make_snapshot({}, facts).text();
+}
+
+}  // namespace
 
 BrokerDisks::BrokerDisks(const Folders& folders, const std::string& temporary,
                          const DiskModel& model, sim::Machine& machine)
@@ -24,17 +49,20 @@ BrokerDisks::BrokerDisks(const Folders& folders, const std::string& temporary,
   }
 }
 
-void BrokerDisks::format(const std::string& bootstrap) {
+void BrokerDisks::format(const Scenario& scenario, const std::string& bootstrap) {
   const int32_t node = machine_.node.id().value;
   for (const Directory& each : directories_) {
     std::error_code ignored;
     if (!std::filesystem::is_empty(each.path, ignored)) continue;
-    std::ofstream(each.path + "/meta.properties") << log::format_meta_properties(
-        {.cluster_id = "gdLWwLPKQXKRbLvtW1G2tA",
-         .node_id = node,
-         .directory_id = Uuid::from_words(mix64(++formatted_), mix64(static_cast<uint64_t>(node))),
-         .others = {}});
+    std::ofstream(each.path + "/meta.properties")
+        << log::format_meta_properties({.cluster_id = "gdLWwLPKQXKRbLvtW1G2tA",
+                                        .node_id = node,
+                                        .directory_id = directory_id(node, ++formatted_),
+                                        .others = {}});
     if (!bootstrap.empty()) std::ofstream(each.path + "/bootstrap.checkpoint") << bootstrap;
+    if (formatted_ == 1 && changes_quorum(scenario) &&
+        scenario.cluster.is_voter(static_cast<size_t>(node) - 1))
+      write_first_voters(scenario, each.path);
     each.files->settle();
   }
 }

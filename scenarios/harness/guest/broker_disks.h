@@ -26,7 +26,7 @@ class BrokerDisks final : public sim::RealFiles {
               sim::Machine& machine);
 
   // Writes what Kafka's formatting tool writes into each directory that is empty.
-  void format(const std::string& bootstrap);
+  void format(const Scenario& scenario, const std::string& bootstrap);
   // Returns the directory that contains this real path, otherwise the first one.
   const Directory& directory_of(const std::string& path) const;
   std::vector<std::string> paths() const;

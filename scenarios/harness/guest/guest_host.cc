@@ -99,7 +99,7 @@ class RunningGuests final : public RunningApplications {
         find_(software_of(scenario_.cluster, disk.machine->release));
     ASSERT(software.has_value());  // a run does not begin if a release of its plan is missing
     write_settings(*software, disk, static_cast<size_t>(node_id) - 1);
-    disk.files->format(software->bootstrap);
+    disk.files->format(scenario_, software->bootstrap);
     emit(env.probe, 0, history::BrokerStarted{.software = software->name});
     const std::string name = scenario_.cluster.nodes()[static_cast<size_t>(node_id) - 1].id;
     guest::Options options = options_for(name, software->words);

@@ -38,10 +38,10 @@ std::string server_properties(const Scenario& scenario, size_t index,
                               std::span<const NodeEndpoints> nodes, const std::string& data) {
   const size_t brokers = scenario.cluster.brokers.size();
   const std::vector<int32_t> controllers = controllers_of(scenario);
-  const bool votes = scenario.cluster.is_voter(index);
-  // Kafka rejects a list of voters that lacks the controller itself.
-  const bool joins = !votes && becomes_controller(scenario, scenario.cluster.nodes()[index].id);
-  const bool controls = votes || joins;
+  const bool controls = scenario.cluster.is_voter(index) ||
+                        becomes_controller(scenario, scenario.cluster.nodes()[index].id);
+  // Then the first voters are in the formatted directories (KIP-853).
+  const bool is_dynamic = changes_quorum(scenario);
   const bool serves = index < brokers;
   const auto listeners = [&](const Endpoint& clients, const Endpoint& others) {
     std::string text = serves ? "PLAINTEXT://" + clients.to_string() : std::string();
@@ -50,8 +50,9 @@ std::string server_properties(const Scenario& scenario, size_t index,
   };
   std::string voters;
   for (const int32_t id : controllers)
-    voters += fmt::format("{}{}{}", voters.empty() ? "" : ",", joins ? "" : fmt::format("{}@", id),
-                          nodes[static_cast<size_t>(id) - 1].controllers.to_string());
+    voters +=
+        fmt::format("{}{}{}", voters.empty() ? "" : ",", is_dynamic ? "" : fmt::format("{}@", id),
+                    nodes[static_cast<size_t>(id) - 1].controllers.to_string());
   const std::string copies = std::to_string(std::min<size_t>(brokers, 3));
   const NodeEndpoints& own = nodes[index];
   std::map<std::string, std::string> settings{
@@ -59,7 +60,7 @@ std::string server_properties(const Scenario& scenario, size_t index,
                         : controls ? "broker,controller"
                                    : "broker"},
       {"node.id", std::to_string(index + 1)},
-      {joins ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", voters},
+      {is_dynamic ? "controller.quorum.bootstrap.servers" : "controller.quorum.voters", voters},
       {"controller.listener.names", "CONTROLLER"},
       {"listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"},
       {"listeners", listeners(own.own_clients, own.own_controllers)},

@@ -9,14 +9,17 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include "broker/history/compaction.h"
 #include "broker/history/recovery.h"
 #include "broker/history/replicas.h"
 #include "broker/wire/batch_builder.h"
+#include "scenarios/harness/guest/broker_output.h"
 #include "scenarios/harness/guest/cluster_decisions.h"
 #include "scenarios/harness/guest/durable_folder.h"
 #include "scenarios/harness/guest/folder_faults.h"
 #include "scenarios/harness/guest/log_watcher.h"
 #include "scenarios/harness/guest/segment_reader.h"
+#include "scenarios/harness/guest/share_deliveries.h"
 #include "sim/trace/recorder.h"
 #include "tests/support/hand_ports.h"
 
@@ -141,6 +144,117 @@ TEST_F(Segments, watermarks_of_followers_are_those_that_they_store) {
   watcher.name_changed("replication-offset-checkpoint.tmp");
   ASSERT_EQ(events.all<history::WatermarkMoved>().size(), 1u);
   EXPECT_EQ(events.all<history::WatermarkMoved>().front().offset, 9);
+}
+
+// A log of three segments, with the offsets 0 to 1, 2 to 3, and 4.
+class Deletions : public Segments {
+ protected:
+  static std::string segment(int base, const std::string& suffix = "") {
+    return "t-0/0000000000000000000" + std::to_string(base) + ".log" + suffix;
+  }
+  LogWatcher watch(ConfigValues config) {
+    Scenario scenario;
+    scenario.topics.emplace_back().name = "t";
+    scenario.topics[0].config = std::move(config);
+    if (fs::create_directory(path("t-0")))
+      for (const int base : {0, 2, 4}) append(segment(base), batch(base, base == 4 ? 1 : 2));
+    return {events_, scenario, {root_ + "/data", root_ + "/copies"}, bounds_};
+  }
+  void rename(LogWatcher& watcher, const std::string& from, const std::string& to) {
+    fs::rename(path(from), path(to));
+    watcher.name_changed(path(from));
+  }
+  // Keeps only offset 1 of the first two segments, in Kafka's steps.
+  void compact(LogWatcher& watcher) {
+    append(segment(0, ".cleaned"), batch(1, 1));
+    rename(watcher, segment(0, ".cleaned"), segment(0, ".swap"));
+    for (const int base : {0, 2}) rename(watcher, segment(base), segment(base, ".deleted"));
+    rename(watcher, segment(0, ".swap"), segment(0));
+  }
+  faultline::testing::KeepingProbe events_;
+};
+
+TEST_F(Deletions, by_compaction_are_reported_and_recovery_passes_their_gaps) {
+  LogWatcher watcher = watch({{"cleanup.policy", "compact"}});
+  compact(watcher);
+  const auto compacted = events_.all<history::LogCompacted>();
+  ASSERT_EQ(compacted.size(), 2U);
+  EXPECT_EQ(compacted.back().end_offset, 4);
+  EXPECT_EQ(compacted.back().left.at(0).base_offset, 1);
+  EXPECT_TRUE(events_.all<history::LogStartMoved>().empty());
+  EXPECT_EQ(watch({}).end_of({"t", 0}), 5);
+}
+
+TEST_F(Deletions, are_no_compaction_unless_the_topic_is_compacted) {
+  LogWatcher watcher = watch({});
+  compact(watcher);
+  EXPECT_TRUE(events_.all<history::LogCompacted>().empty());
+}
+
+TEST_F(Deletions, are_judged_as_retention_unless_a_client_has_asked) {
+  LogWatcher watcher = watch({{"retention.ms", "9000"}});
+  watcher.configure("t", "retention.ms", "7000");
+  watcher.permit_deletion({"t", 0}, 2);
+  for (const int base : {0, 2}) rename(watcher, segment(base), segment(base, ".deleted"));
+  const auto moved = events_.all<history::LogStartMoved>();
+  ASSERT_EQ(moved.size(), 2U);
+  EXPECT_EQ(moved[0].bytes_left, -1);
+  EXPECT_EQ(moved[1].start_offset, 4);
+  EXPECT_EQ(moved[1].retention_ms, 7000);
+  EXPECT_EQ(moved[1].bytes_left, std::ssize(batch(4, 1)));
+}
+
+TEST_F(Deletions, do_not_include_a_move_to_another_disk) {
+  LogWatcher watcher = watch({});
+  fs::copy(path("t-0"), root_ + "/copies/t-0");
+  rename(watcher, "t-0", "t-0.1-delete");
+  append("../copies/" + segment(4), batch(5, 1));
+  watcher.look();
+  EXPECT_TRUE(events_.all<history::LogDeleted>().empty());
+  EXPECT_EQ(events_.all<history::LogAppended>().size(), 1U);
+}
+
+TEST(BrokerOutput, has_its_error_before_the_lines_of_the_shutdown) {
+  EXPECT_EQ(error_in("ERROR [main] Exiting\na.BException: b\n\tat x\nCaused by: c.DError: d\nINFO "
+                     "shut down\n"),
+            "a.BException: b; caused by: c.DError: d");
+  EXPECT_EQ(error_in("ERROR no disk\r\nINFO bye"), "ERROR no disk");
+  EXPECT_EQ(error_in("one\ntwo\n\n"), "two");
+}
+
+// The checkers must see it if a broker hands out a record whose lock still lasts.
+TEST(ShareDeliveries, end_only_for_an_observed_reason) {
+  faultline::testing::KeepingProbe events;
+  ShareDeliveries queue;
+  const auto at = [&](int second) {
+    return ShareDeliveries::Leader{events, 1, Instant{} + seconds(second)};
+  };
+  const auto take = [&](int second, const char* member, int16_t count) {
+    queue.take(at(second), {"g", "t", 0, 0, 1, member, count}, at(second).now);
+  };
+  queue.begin(at(0), {"g", "t", 0, 0, 3, 5000});
+  take(0, "a", 1);
+  take(1, "b", 2);
+  EXPECT_TRUE(events.all<history::ShareEnded>().empty());
+  take(7, "c", 3);
+  const std::vector<wire::AcknowledgementBatch> release{{0, 0, {2}}};
+  queue.propose("c", release);
+  queue.store(at(8), 0, std::vector<wire::ShareStateBatch>{{0, 0, 4, 3}});
+  queue.confirm(at(8), "c", release);
+  std::string ends;
+  for (const auto& each : events.all<history::ShareEnded>())
+    ends += each.member + " " + each.reason + " " + each.state + "; ";
+  EXPECT_EQ(ends, "b timeout available; c released archived; c confirmed archived; ");
+}
+
+TEST(ClusterDecisions, follow_the_latest_voters) {
+  ClusterDecisions decisions({1, 2, 3});
+  decisions.set_voters(4, 1, {2, 3, 4});
+  decisions.set_voters(2, 1, {1, 2, 3});  // from a copy that lags
+  decisions.add(5, 1, {.topic = "t"});
+  decisions.advance(1, 6);
+  EXPECT_TRUE(decisions.advance(2, 6).empty());
+  EXPECT_EQ(decisions.advance(4, 6).size(), 1U);
 }
 
 TEST(ClusterDecisions, count_when_most_controllers_have_them) {
