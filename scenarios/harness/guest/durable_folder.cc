@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <set>
 #include <system_error>
 #include <utility>
@@ -23,6 +24,23 @@ constexpr uint64_t kLossStream = stream_id("real_files.power_loss");
 uint64_t inode_of(const std::string& path) {
   struct stat status{};
   return ::lstat(path.c_str(), &status) == 0 ? status.st_ino : 0;
+}
+
+// Returns a length up to which both files are equal. Comparing costs far less than copying, and a
+// log that is synced after each record has hardly changed.
+int64_t equal_prefix(const std::string& one, const std::string& other) {
+  constexpr int64_t kStep = 1 << 15;
+  const int64_t end = std::min(end_of_data(one), end_of_data(other));
+  std::ifstream first(one, std::ios::binary);
+  std::ifstream second(other, std::ios::binary);
+  std::string left(kStep, '\0');
+  std::string right(kStep, '\0');
+  for (int64_t at = 0; at < end; at += kStep) {
+    const int64_t size = std::min(kStep, end - at);
+    if (!first.read(left.data(), size) || !second.read(right.data(), size) || left != right)
+      return at;
+  }
+  return end;
 }
 
 void clear_folder(const std::string& folder) {
@@ -80,7 +98,8 @@ std::string DurableFolder::name_of(const std::string& path) const {
 
 void DurableFolder::make_durable(uint64_t file) {
   const int64_t size = size_of_file(link_to(file));
-  copy_range(link_to(file), durable_copy_of(file), 0, size);
+  copy_range(link_to(file), durable_copy_of(file),
+             equal_prefix(link_to(file), durable_copy_of(file)), size);
   const auto forgotten = forgotten_.find(file);
   if (forgotten == forgotten_.end()) return;
   for (const Range& range : forgotten->second)

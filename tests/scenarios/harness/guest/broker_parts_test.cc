@@ -311,6 +311,17 @@ TEST_F(Disks, keep_what_was_synced) {
   EXPECT_EQ(read("a.log"), "one");
 }
 
+TEST_F(Disks, keep_what_was_overwritten_and_synced) {
+  DurableFolder files = folder();
+  append("a", std::string(100'000, 'x'));
+  files.sync(path("a"));
+  std::fstream(path("a")).seekp(70'000) << 'y';
+  files.sync(path("a"));
+  files.lose_power(1, kWorst);
+  EXPECT_EQ(read("a").find_first_not_of('x'), 70'000U);
+  EXPECT_EQ(read("a").size(), 100'000U);
+}
+
 TEST_F(Disks, bring_back_what_was_deleted_or_renamed_without_a_sync) {
   DurableFolder files = folder();
   append("a", "old");
