@@ -237,7 +237,7 @@ void Resolver::client(const Client& client, const std::string& path) {
   for (size_t i = 0; i < named; ++i) {
     const std::string at = fmt::format("{}.topics[{}]", path, i);
     if (!known(client.topics[i], topics_, "topic", at)) continue;
-    if (std::ranges::count(client.topics, client.topics[i]) > 1) {
+    if (named.count(client.topics[i]) > 1) {
       error(at, fmt::format("topic \"{}\" appears twice", client.topics[i]));
       break;
     }
