@@ -233,11 +233,12 @@ void Resolver::process(const Client& client, const std::string& path) {
 
 void Resolver::client(const Client& client, const std::string& path) {
   if (client.type == ClientType::kStream) process(client, path);
+  const std::multiset<std::string_view> listed(client.topics.begin(), client.topics.end());
   const size_t named = client.type == ClientType::kStream ? 0 : client.topics.size();
   for (size_t i = 0; i < named; ++i) {
     const std::string at = fmt::format("{}.topics[{}]", path, i);
     if (!known(client.topics[i], topics_, "topic", at)) continue;
-    if (named.count(client.topics[i]) > 1) {
+    if (listed.count(client.topics[i]) > 1) {
       error(at, fmt::format("topic \"{}\" appears twice", client.topics[i]));
       break;
     }
