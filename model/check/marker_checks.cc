@@ -20,9 +20,8 @@ void MarkerChecks::on(const Moment& moment, const history::LeaderBegan& event) {
 void MarkerChecks::on(const Moment& moment, const history::WatermarkMoved& event) {
   const TopicPartition partition{event.topic, event.partition};
   if (!logs_.leads(moment.header.node, partition)) return;
-  if (const auto markers = markers_.find(partition); markers != markers_.end())
-    std::erase_if(markers->second,
-                  [&](const auto& each) { return each.second.end_offset <= event.offset; });
+  std::erase_if(markers_[partition],
+                [&](const auto& each) { return each.second.end_offset <= event.offset; });
 }
 
 void MarkerChecks::on(const Moment& moment, const RecordsLost& lost) {

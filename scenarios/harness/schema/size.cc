@@ -11,7 +11,7 @@ namespace {
 constexpr double kOfReplica = 19'000;
 constexpr double kOfPartitionInImage = 400;
 constexpr double kOfConnection = 20'000;
-constexpr double kOfRecord = 1'000;
+constexpr double kOfRecord = 1'800;
 constexpr double kEventsOfRecord = 3'000;
 constexpr double kEventsOfIdleSecond = 500;  // on a connection
 
