@@ -68,8 +68,9 @@ Instant Consumer::ask_brokers() {
   // and go from request to request would end its fetch session (KAFKA-17182).
   for (const TopicPartition& id : in_line_) {
     const auto found = assigned_.find(id);
-    if (found != assigned_.end() && found->second.fetched && !found->second.is_paused)
-      add_sorted(not_now, found->second.fetched->asked.leader);
+    if (found == assigned_.end() || found->second.is_paused) continue;
+    if (const std::optional<Fetched>& fetched = found->second.fetched)
+      add_sorted(not_now, fetched->asked.leader);
   }
   std::vector<Asked> parts;
   std::vector<TopicPartition> looked_up;  // although they have not failed
