@@ -93,7 +93,7 @@ void GroupCoordinator::end_share_sessions(const std::string& name) {
     if (due <= now) silent.push_back(key.member);
   for (const std::string& member : silent) {
     group.timers.erase(session_of(member));
-    write(name, write_of(share::remove(*group.share, context, member)));
+    if (group.share) write(name, write_of(share::remove(*group.share, context, member)));
   }
   schedule(name);
 }
