@@ -8,6 +8,7 @@
 #include "analysis/explain/report/account_text.h"
 #include "analysis/explain/report/charts.h"
 #include "analysis/support/output/outcome_text.h"
+#include "analysis/support/output/text.h"
 
 namespace faultline::report {
 
