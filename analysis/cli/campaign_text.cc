@@ -209,6 +209,9 @@ std::string campaign_text(const scenarios::Scenario& scenario, const search::Res
                 summary.crashed, plural(summary.crashed))));
   const std::string fault = campaign_fault(scenario, summary);
   if (!fault.empty()) text += fmt::format("  {}\n", wrapped(fault, console.columns, 2));
+  uint64_t episodes = 0;
+  for (const auto& [seed, outcome] : results.outcomes) episodes += outcome.episodes;
+  if (episodes > 0) text += fmt::format("  episodes  {} played\n", grouped(episodes));
   text += groups_text(results, summary, console);
   text += distribution_text(lines, console) + faults_text(summary);
   text += cluster_text(summary) + rules_text(scenario, console, is_verbose);

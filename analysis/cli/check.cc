@@ -15,6 +15,7 @@
 #include "analysis/cli/each_place.h"
 #include "analysis/cli/endless_check.h"
 #include "analysis/cli/files.h"
+#include "analysis/cli/finding_files.h"
 #include "analysis/cli/interrupt.h"
 #include "analysis/cli/long_run.h"
 #include "analysis/cli/processors.h"
@@ -261,6 +262,8 @@ search::CampaignEnd play_all(const CheckOptions& options, Job& job, search::Resu
   Watcher watcher(options, job, console);
   search::CampaignOptions campaign{
       .jobs = job.jobs, .time_ms = job.time_ms, .failures_max = job.failures_max};
+  campaign.hang_ms +=
+      job.scenario.faults.episodes * (120'000 + 2'000 * job.scenario.faults.candidates);
   campaign.is_interrupted = InterruptGuard::was_interrupted;
   campaign.on_played = [&](const search::Played& played) {
     file.add(played.outcome);
@@ -306,6 +309,14 @@ void record_failures(const CheckOptions& options, const Job& job, const search::
   const uint64_t first = summary.groups.front().seeds.front();
   const std::string run = options.out + "/" + search::run_file_name(job.scenario.name, first);
   console.print(fmt::format("  next      faultline why {}\n", shell_quoted(run)));
+}
+
+// Programs and shards get files only with --out: `check --resume` writes those of merged results.
+bool save_findings(const CheckOptions& options, const Job& job, const Console& console) {
+  const bool prints = !options.fingerprints && !options.json;
+  if (options.out.empty() && (!prints || !options.shard.empty())) return true;
+  return write_findings(job.scenario, job.results, options.out.empty() ? "findings" : options.out,
+                        prints, console);
 }
 
 // Returns the limit that --resume needs again if the seeds have no end.
@@ -385,7 +396,8 @@ Exit check(const CheckOptions& options, const Console& console) {
     if (!options.since.empty()) console.print(reached_text(*then, job->results));
   }
   if (!was_interrupted) show_crashes(*job, summary, console);
-  record_failures(options, *job, summary, console);
+  if (job->scenario.faults.episodes == 0) record_failures(options, *job, summary, console);
+  if (!was_interrupted && !save_findings(options, *job, console)) return Exit::kNoInput;
   if (!is_saved) return Exit::kNoInput;
   if (!was_interrupted) return campaign_exit(job->scenario, summary);
   console.complain(

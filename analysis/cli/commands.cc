@@ -218,6 +218,15 @@ void add_runs(CLI::App& app, Parsed& parsed) {
   check->add_flag("--twice", parsed.check.twice,
                   "Run each seed twice; exit with 3 if the runs differ");
   check->add_flag("--json", parsed.check.json, "Print one JSON object per seed");
+  check
+      ->add_option_function<size_t>(
+          "--episodes",
+          [&parsed](size_t count) {
+            parsed.check.sets.push_back("faults.episodes.count=" + std::to_string(count));
+          },
+          "Play so many rounds of faults in each run, each with recovery and a judgement. Findings "
+          "become short scenarios in the folder --out [findings]")
+      ->check(CLI::Range(1, 1000));
   check->add_flag("--each-place", parsed.check.each_place,
                   "Kill each application once at every kind of place: before and after each sync, "
                   "rename, request and response");

@@ -54,6 +54,16 @@ std::string faults_text(const scenarios::Scenario& scenario, const scenarios::Ru
   for (size_t i = 0; i < result.plan.faults.size(); ++i) {
     const sim::PlannedFault& fault = result.plan.faults[i];
     const sim::FaultEffects& effects = result.effects[i];
+    const auto episode =
+        std::ranges::find(result.episodes, fault.episode, &scenarios::PlayedEpisode::number);
+    int64_t at_ns = (fault.at + fault.waited + result.begin).ns;
+    if (fault.episode > 0) {
+      if (episode == result.episodes.end()) continue;
+      at_ns = std::max(at_ns, episode->began_ns + fault.at.ns);
+      if (i == 0 || result.plan.faults[i - 1].episode != fault.episode)
+        text += fmt::format("            episode {}, judged {} after its faults\n", fault.episode,
+                            check::length_text(episode->recovery.ns));
+    }
     std::string effect = "no effect";
     if (effects.count > 0)
       effect = fmt::format("{} effect{}", grouped(effects.count), effects.count == 1 ? "" : "s");
@@ -62,10 +72,9 @@ std::string faults_text(const scenarios::Scenario& scenario, const scenarios::Ru
     if (fault.waits_for_place() && !fault.within && fault.struck.empty())
       effect += fmt::format(": the program never came to the place \"{}\"", fault.place);
     if (!fault.role.empty()) effect += fmt::format(", targeted at the {}", fault.role);
-    text +=
-        fmt::format("            {:>9}  {:<19} {:<6} {}\n",
-                    moment_text((fault.at + fault.waited + result.begin).ns), to_string(fault.kind),
-                    fault.waits_for_role() ? "none" : names[fault.node], effect);
+    text += fmt::format("            {:>9}  {:<19} {:<6} {}\n", moment_text(at_ns),
+                        to_string(fault.kind), fault.waits_for_role() ? "none" : names[fault.node],
+                        effect);
   }
   return text;
 }

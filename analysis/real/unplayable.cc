@@ -57,6 +57,11 @@ std::vector<std::string> find_judgeable(const scenarios::Scenario& scenario) {
 std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
                                          const sim::FaultPlan& plan) {
   std::vector<std::string> lines;
+  if (std::ranges::any_of(plan.faults, [](const sim::PlannedFault& each) {
+        return each.episode > 0 || each.after != sim::Trigger::kNone;
+      }))
+    lines.emplace_back(
+        "faults: episodes and \"after\" need simulated time; use --brokers instead of --on");
   std::set<FaultKind> refused;
   const auto brokers = static_cast<int32_t>(scenario.cluster.nodes().size());
   if (!scenario.cluster.controllers.empty())

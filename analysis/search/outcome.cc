@@ -46,6 +46,10 @@ Outcome read(const Json& json) {
   outcome.stalls = {json.value("stall_ns", int64_t{-1}), json.value("stall", ""),
                     json.value("stall_because", ""), json.value("stall_try", ""),
                     json.value("stall_causes", std::set<std::string>{})};
+  outcome.episodes = json.value("episodes", uint64_t{0});
+  for (const Json& each : json.value("findings", Json::array()))
+    outcome.findings.push_back({each.at("signature").get<std::string>(), each.value("detail", ""),
+                                each.value("episode", int64_t{0})});
   return outcome;
 }
 
@@ -81,6 +85,10 @@ std::string to_json(const Outcome& outcome) {
   put(json, "stall_because", outcome.stalls.because);
   put(json, "stall_try", outcome.stalls.advice);
   put(json, "stall_causes", outcome.stalls.causes);
+  put(json, "episodes", outcome.episodes);
+  for (const EpisodeFinding& each : outcome.findings)
+    json["findings"].push_back(
+        Json{{"signature", each.signature}, {"detail", each.detail}, {"episode", each.episode}});
   put(json, "marks", outcome.marks);
   put(json, "log_states", outcome.log_states);
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);

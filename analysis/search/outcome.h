@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "analysis/search/figures.h"
 #include "analysis/support/output/outcome_text.h"
@@ -25,6 +26,13 @@ struct FaultTally {
 
   void add(const FaultTally& other);
   bool operator==(const FaultTally&) const = default;
+};
+
+// A run with episodes goes on after a violation, so it can have several.
+struct EpisodeFinding {
+  std::string signature;
+  std::string detail;
+  int64_t episode = 0;
 };
 
 struct Outcome {
@@ -46,6 +54,8 @@ struct Outcome {
   std::set<std::string> marks;               // rare paths that the run reached
   std::set<std::string> log_states;
   report::StallSummary stalls;
+  uint64_t episodes = 0;  // that were played
+  std::vector<EpisodeFinding> findings;
 
   bool is_failure() const { return !is_expected || !crash.empty() || diverged; }
   // Compares what must not depend on processes, machines and time.

@@ -28,6 +28,25 @@ const check::Finding* first_finding(const check::CheckReport& report,
   return nullptr;
 }
 
+std::string detail_of(const check::Finding& finding) {
+  return finding.subject.to_string() + ": " + finding.observed +
+         (finding.expected.empty() ? "" : "; expected " + finding.expected);
+}
+
+// Returns each exception, and the most important violation of each episode: others follow from it.
+std::vector<EpisodeFinding> findings_of(const scenarios::RunResult& result) {
+  std::vector<EpisodeFinding> findings;
+  std::set<int64_t> episodes;
+  for (const std::string& signature : shrink::signatures_of(result.report)) {
+    const check::Finding& finding = *first_finding(result.report, signature);
+    const int64_t episode = scenarios::episode_of(result.episodes, finding);
+    if (finding.kind == check::Finding::Kind::kViolation &&
+        (episodes.insert(episode).second || shrink::property_of(signature) == "Ep2"))
+      findings.push_back({signature, detail_of(finding), episode});
+  }
+  return findings;
+}
+
 // Describes why the run is not what the scenario expects.
 void describe_failure(const scenarios::Scenario& scenario, const check::CheckReport& report,
                       Outcome& outcome) {
@@ -35,9 +54,7 @@ void describe_failure(const scenarios::Scenario& scenario, const check::CheckRep
     const std::vector<std::string> signatures = shrink::signatures_of(report);
     outcome.signature = signatures.empty() ? "violated" : signatures.front();
     const check::Finding* finding = first_finding(report, outcome.signature);
-    if (finding == nullptr) return;
-    outcome.detail = finding->subject.to_string() + ": " + finding->observed;
-    if (!finding->expected.empty()) outcome.detail += "; expected " + finding->expected;
+    if (finding != nullptr) outcome.detail = detail_of(*finding);
   } else if (scenario.expect.verdict == scenarios::Verdict::kViolated) {
     outcome.signature = "no property was violated, although that is expected";
   } else {
@@ -138,6 +155,7 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   outcome.plan_class = result.plan_class;
   outcome.lost_permitted = result.report.records_lost_permitted;
   outcome.events = result.recorder->event_count();
+  outcome.episodes = result.episodes.size();
   outcome.stalls = report::summary_of(result.report.stalls);
   outcome.account = figures_of(result.report.account);
   if (options.coverage) {
@@ -152,6 +170,7 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     if (!outcome.is_expected) outcome.signature = options.symptom_name;
   } else if (!outcome.is_expected) {
     describe_failure(scenario, result.report, outcome);
+    if (scenario.faults.episodes > 0) outcome.findings = findings_of(result);
   }
   if (options.json) played.report = run_json(scenario.name, result);
   if (options.twice) {

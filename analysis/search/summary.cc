@@ -13,10 +13,14 @@ namespace faultline::search {
 namespace {
 
 void add_to_group(const Outcome& outcome, std::map<std::string, Group>& groups) {
-  Group& group = groups[outcome.signature];
-  group.signature = outcome.signature;
-  if (++group.count == 1) group.detail = outcome.detail;
-  if (group.seeds.size() < Group::kSeedsMax) group.seeds.push_back(outcome.seed);
+  std::vector<EpisodeFinding> findings = outcome.findings;
+  if (findings.empty() || outcome.diverged) findings.push_back({outcome.signature, outcome.detail});
+  for (const EpisodeFinding& each : findings) {
+    Group& group = groups[each.signature];
+    group.signature = each.signature;
+    if (++group.count == 1) group.detail = each.detail;
+    if (group.seeds.size() < Group::kSeedsMax) group.seeds.push_back(outcome.seed);
+  }
 }
 
 // Escapes a string for XML. Control characters and broken UTF-8, which XML cannot represent, become

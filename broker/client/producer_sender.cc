@@ -23,6 +23,12 @@ constexpr size_t kProducerIdAt = 43;    // in the batch header, see wire/record_
 constexpr size_t kProducerEpochAt = 51;
 constexpr size_t kBaseSequenceAt = 53;
 
+// Each look visits all waiting partitions. If very many have no leader, the sender looks at
+// intervals, and not whenever a record arrives or a backoff ends.
+constexpr int64_t kStuckMax = 100;
+constexpr Duration kRestForStuck = microseconds(50);
+constexpr Duration kRestMax = milliseconds(100);
+
 void append_next(wire::RecordIterator& from, const wire::BatchView& batch, wire::BatchBuilder& to) {
   const std::optional<wire::RecordView> record = from.next();
   ASSERT(record.has_value());  // this producer has written it
@@ -50,6 +56,17 @@ Task<void> Producer::run_sender() {
       continue;
     }
     failures_in_a_row_ = 0;
+    const auto is_stuck = [&](const auto& entry) {
+      return entry.second->core.has_waiting() && entry.second->core.in_flight_count() == 0 &&
+             cluster_.known_leader(entry.first.topic, entry.first.partition) == nullptr;
+    };
+    const int64_t stuck =
+        std::ssize(busy_) > kStuckMax ? std::ranges::count_if(busy_, is_stuck) : 0;
+    if (stuck > kStuckMax) {
+      const Result<void> slept = co_await env_.sleep(std::min(kRestForStuck * stuck, kRestMax));
+      if (!slept) co_return;
+      continue;
+    }
     const Instant next = must_look_ ? env_.clock.now() : next_look();
     const Result<void> woken = co_await sender_alarm_.sleep_until(next);
     if (!woken) co_return;
@@ -150,10 +167,11 @@ Task<void> Producer::ask_for_leaders(std::string topic) {
   if (!leaders && leaders.error().code == ErrorCode::kCancelled) co_return;
   Lookup& lookup = lookups_[topic];
   lookup.is_under_way = false;
-  const bool has_all = std::ranges::none_of(busy_, [&](const auto& entry) {
-    return entry.first.topic == topic && entry.second->core.has_waiting() &&
-           cluster_.known_leader(topic, entry.first.partition) == nullptr;
-  });
+  const bool has_all = std::none_of(
+      busy_.lower_bound({topic, 0}), busy_.upper_bound({topic, INT32_MAX}), [&](const auto& entry) {
+        return entry.second->core.has_waiting() &&
+               cluster_.known_leader(topic, entry.first.partition) == nullptr;
+      });
   lookup.failures = has_all ? 0 : lookup.failures + 1;
   if (!has_all) lookup.not_before = env_.clock.now() + cluster_.backoff(lookup.failures);
   wake_sender();

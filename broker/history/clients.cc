@@ -5,6 +5,7 @@
 #include "broker/base/notation_codec.h"
 #include "broker/history/applications.h"
 #include "broker/history/commits.h"
+#include "broker/history/episodes.h"
 #include "broker/history/groups.h"
 #include "broker/history/markers.h"
 #include "broker/history/omissions.h"
@@ -25,6 +26,8 @@ template struct Codec<history::RecordsDropped>;
 template struct Codec<history::WindowCounted>;
 template struct Codec<history::DeadlineSet>;
 template struct Codec<history::WorkBegan>;
+template struct Codec<history::EpisodeBegan>;
+template struct Codec<history::EpisodeEnded>;
 template struct Codec<history::ClosingBegan>;
 
 template struct Codec<history::LinePrinted>;

@@ -201,6 +201,14 @@ inline constexpr Property kProperties[] = {
     {"A2", "outages stay within your limits",
      "Writes and reads wait no longer, and no more records are refused, than the scenario expects.",
      "within-limits"},
+    {"Ep1", "recovery after each episode",
+     "After the faults of an episode, all nodes run and agree, all replicas are in sync, and no "
+     "client waits.",
+     "episode-recovery"},
+    {"Ep2", "no unexpected exception",
+     "A real broker prints no exception, except those that report a failed network, disk or "
+     "request.",
+     "no-exceptions"},
 };
 
 inline std::span<const Property> all_properties() { return kProperties; }

@@ -106,6 +106,7 @@ class CheckSuite final : public sim::EventObserver {
   const ClusterState& cluster() const { return bus_.cluster(); }
   const ClusterCauses& causes() const { return *causes_; }
   ClientCauses& client_causes() { return *client_causes_; }
+  const StallFinder& stalls() const { return *stalls_; }
   // For live counters.
   const ClientHistory& clients() const { return clients_->history(); }
 

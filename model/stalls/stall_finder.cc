@@ -130,6 +130,22 @@ std::vector<Stall> StallFinder::stalls() const {
   return stalls;
 }
 
+std::string StallFinder::wait_since(int64_t time_ns) const {
+  for (const size_t number : waiting_) {
+    const Line& line = lines_[number];
+    if (line.since_ns < 0 || line.since_ns >= time_ns) continue;
+    const bool is_certain =
+        !line.needs_proof && (line.activity != Activity::kWrites || line.pending > 0);
+    if (!is_certain && line.sign_ns + kSecondNs < now_ns_) continue;
+    std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
+    if (line.partition != nullptr)
+      text += " in " + line.partition->name.topic + "-" +
+              std::to_string(line.partition->name.partition);
+    return text;
+  }
+  return {};
+}
+
 // --- causes ---
 
 void StallFinder::on(const Moment& moment, const TimePassed&) {

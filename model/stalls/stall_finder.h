@@ -52,6 +52,8 @@ class StallFinder : public ClusterReader {
 
   // Returns the stalls so far, the longest first.
   std::vector<Stall> stalls() const;
+  // Describes a wait that began before this time and still lasts. Returns "" if there is none.
+  std::string wait_since(int64_t time_ns) const;
   const Timeline& timeline() const { return timeline_; }
 
  private:

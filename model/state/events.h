@@ -9,6 +9,7 @@
 #include "broker/history/clients.h"
 #include "broker/history/commits.h"
 #include "broker/history/compaction.h"
+#include "broker/history/episodes.h"
 #include "broker/history/groups.h"
 #include "broker/history/machines.h"
 #include "broker/history/markers.h"
@@ -68,7 +69,8 @@ using RecordedEvents = EventTypes<
     history::ShareEnded, history::ShareHeard, history::LogRebuilt, history::InSyncProposed,
     history::BrokerDecided, history::ReplicasDecided, history::GroupDecided, history::OffsetsLoaded,
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
-    history::TopicReadBack, history::WorkBegan, history::ClosingBegan>;
+    history::TopicReadBack, history::WorkBegan, history::ClosingBegan, history::EpisodeBegan,
+    history::EpisodeEnded>;
 
 // Published before each recorded event. Its time is that of the event.
 struct TimePassed {};

@@ -84,6 +84,9 @@ constexpr std::array kTable = {
         kTakesPeer | kTakesDirection | kTakesFor,
         "Bytes of open connections are held back (of a third of them, or of all to `peer`), "
         "but new connections work. So a request may arrive after its retry."},
+    FaultTraits{kThreadPause, "thread_pause", kProcess, kForTime, Harm::kNone, kTakesFor,
+                "One thread of a real broker or an application is held at a system call that the "
+                "seed draws, while its other threads run."},
 };
 
 constexpr bool is_in_order() {

@@ -38,6 +38,7 @@ enum class FaultKind : uint8_t {
   kLostWrite,
   kDiskDeath,
   kConnectionStall,
+  kThreadPause,
 };
 
 enum class FaultTarget : uint8_t { kProcess, kMachine, kDisk, kClock, kNetwork };
@@ -88,6 +89,22 @@ inline std::string_view to_string(FaultKind kind) { return traits(kind).name; }
 
 // A release of Apache Kafka that a broker runs, or whose features it supports.
 enum class BrokerRelease : uint8_t { k40, k41, k42, k43, k44, kSame };  // kSame: none is chosen
+
+// What a fault can wait for. Both kinds of broker show these moments.
+enum class Trigger : uint8_t {
+  kNone,
+  kNewLeader,
+  kFewerInSync,
+  kMoreInSync,
+  kNewController,
+  kRestart,
+  kEndTxn,
+  kOffsetCommit,
+  kRebalance
+};
+
+// The nodes from which a partition without groups cuts its node off.
+enum class CutFrom : uint8_t { kAll, kBrokers, kControllers, kCluster, kClients };
 
 enum class LinkDirection : uint8_t { kBoth, kIn, kOut };  // as seen from the fault's node
 

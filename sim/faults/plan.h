@@ -42,6 +42,11 @@ struct FaultSettings {
   // the Produce to orders".
   std::string place;
   std::optional<Duration> within;  // after this time it strikes anywhere; not set: never
+  Trigger after = Trigger::kNone;  // it waits for this, likewise
+  Duration delay;                  // after the trigger
+  int64_t episode = 0;             // if not 0, its time counts from the beginning of this episode
+  std::string thread;              // thread pause: a part of the thread's name; empty: any
+  CutFrom cut_from = CutFrom::kAll;
 
   static constexpr std::string_view kAnyPlace = "any";
   static constexpr std::string_view kNoPlace = "none";
@@ -61,6 +66,13 @@ struct PlannedFault : FaultSettings {
   Duration waited;     // how long after `at`
 
   bool waits_for_role() const { return !role.empty() && node.value < 0; }
+  // Sets the node. With `cut_from`, the second group has the nodes of that kind.
+  void aim_at(NodeId target) {
+    node = target;
+    if (cut_from == CutFrom::kAll) return;
+    groups[0] = {target};
+    std::erase(groups[1], target);
+  }
 };
 
 struct FaultPlan {

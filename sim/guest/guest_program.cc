@@ -17,6 +17,7 @@
 #include "sim/guest/calls/life.h"
 #include "sim/guest/calls/signals.h"
 #include "sim/guest/files/small_files.h"
+#include "sim/guest/thread_pauses.h"
 
 namespace faultline::guest {
 namespace {
@@ -116,6 +117,7 @@ class GuestProgram final : public sim::Program {
   }
 
   void request_stop() override { send(SIGTERM); }
+  void pause_thread(const sim::ThreadPause& pause) override { pauses_.add(pause); }
   void send(int signal) {
     if (system_ && !end_) send_signal(system_->processes.main(), nullptr, signal);
   }
@@ -166,7 +168,8 @@ class GuestProgram final : public sim::Program {
 
   Task<void> live(Thread* thread) {
     while (!end_ && !thread->process.end_status && !is_halted()) {
-      if (!std::exchange(thread->keeps_turn, false)) system_->clock.show(tracer_->clocks());
+      if (!std::exchange(thread->keeps_turn, false))
+        system_->clock.show(tracer_->clocks(), /*holds_reads=*/pauses_.is_waiting());
       const Stop stop = tracer_->run(thread->real);
       const Duration reading = system_->clock.take_back(tracer_->clocks());
       switch (stop) {
@@ -222,11 +225,23 @@ class GuestProgram final : public sim::Program {
     else if (result != kKernelDoesIt)
       tracer_->answer(thread->real, result);
     if (thread->keeps_turn) co_return true;
+    if (const auto pause = pauses_.pass(*thread, call.name, processor_.local_time()))
+      co_await hold(*pause);
     // Yield: other ready fibers may run first, and pending input can arrive.
     const Instant next =
         processor_.local_time() + options_.call_time + pause_after(*thread, result);
     const Result<void> yielded = co_await work_.sleep_until(std::max(next, earliest));
     co_return yielded.has_value();
+  }
+
+  // Looks now and then whether the fault has been healed early.
+  Task<void> hold(sim::ThreadPause pause) {
+    const Instant until = processor_.local_time() + pause.length;
+    while (processor_.local_time() < until && !pause.is_over()) {
+      const Result<void> slept =
+          co_await work_.sleep_until(std::min(until, processor_.local_time() + milliseconds(100)));
+      if (!slept) co_return;
+    }
   }
 
   bool is_halted() const { return observer_ && observer_->is_halted(); }
@@ -267,6 +282,7 @@ class GuestProgram final : public sim::Program {
   std::unique_ptr<Tracer> tracer_;
   std::optional<System> system_;
   std::optional<ProgramEnded> end_;
+  ThreadPauses pauses_;
   Notifier ended_;
   Scope scope_;  // last member: its tasks use the others
 };

@@ -16,6 +16,15 @@
 
 namespace faultline::sim {
 
+// Asks a program to hold one of its threads.
+struct ThreadPause {
+  std::string thread;  // a part of its name; empty: any
+  uint64_t key = 0;    // of the random choices
+  Duration length;
+  std::function<bool()> is_over;  // it has ended, or was cancelled
+  std::function<void(const std::string& where)> begin;
+};
+
 // What a node runs. It is destroyed after its frames, so it may have a Scope as a member.
 class Program {
  public:
@@ -24,6 +33,8 @@ class Program {
   virtual Task<void> run() = 0;
   // Asks run() to return soon. Programs that do not support this ignore it.
   virtual void request_stop() {}
+  // Programs without real threads ignore this.
+  virtual void pause_thread(const ThreadPause&) {}
 };
 
 struct NodeConfig {

@@ -18,11 +18,15 @@ constexpr Duration kRoleWait = milliseconds(50);
 // A program that has reached the place of a fault stands still. Meanwhile, what it has sent leaves.
 constexpr Duration kStrikeDelay = microseconds(20);
 
+// How long an episode waits for a place or trigger without `within`, and for a role or a thread.
+constexpr Duration kEpisodeWaitMax = seconds(60);
+constexpr Duration kEpisodeGrace = seconds(2);
+
 bool is_disk_fault(FaultKind kind) { return traits(kind).target == FaultTarget::kDisk; }
 
 // The place of the fault, the files that it may hit or, for a dead disk, its number.
 std::string detail_of(const PlannedFault& fault, const Machine& machine) {
-  if (fault.waits_for_place()) return fault.struck;
+  if (fault.waits_for_place() || fault.kind == FaultKind::kThreadPause) return fault.struck;
   if (fault.kind != FaultKind::kDiskDeath) return fault.files;
   const auto disks = static_cast<int64_t>(machine.other_disks.size()) + 1;
   return std::to_string(fault.disk == 0 ? disks : std::min(fault.disk, disks));
@@ -50,17 +54,66 @@ void World::schedule(const FaultPlan& plan, Instant begin) {
 
 void World::add(const PlannedFault& fault, Instant begin) {
   faults_.push_back(std::make_unique<Active>(Active{.fault = fault}));
-  Active* active = faults_.back().get();
+  if (fault.episode == 0) arm(*faults_.back(), begin);
+}
+
+void World::arm(Active& active, Instant begin) {
+  PlannedFault& fault = active.fault;
   const Instant time = begin + (fault.at - Instant{});
-  if (!fault.waits_for_place()) return begin_at(time, *active);
-  active->fault.struck.clear();
-  active->waits_from = time;
-  if (fault.within)
-    at(time + *fault.within, [this, active] {
-      if (std::exchange(active->waits_from, Instant::far_future()) != Instant::far_future() &&
-          !is_healed_)
-        this->begin(*active);
-    });
+  active.due_until = time + fault.within.value_or(Duration{}) + fault.delay;
+  if (!fault.waits_for_place() && fault.after == Trigger::kNone) return begin_at(time, active);
+  fault.struck.clear();
+  active.waits_from = time;
+  if (!fault.within) {
+    active.due_until = time + kEpisodeWaitMax;
+    return;
+  }
+  at(time + *fault.within, [this, &active] {
+    if (std::exchange(active.waits_from, Instant::far_future()) == Instant::far_future() ||
+        is_healed_)
+      return;
+    if (active.fault.waits_for_place()) return this->begin(active);
+    begin_at(kernel_.now(), active);
+  });
+}
+
+void World::trigger(Trigger trigger) {
+  for (const std::unique_ptr<Active>& each : faults_) {
+    if (is_healed_ || each->fault.after != trigger || kernel_.now() < each->waits_from) continue;
+    each->waits_from = Instant::far_future();
+    each->due_until = kernel_.now() + each->fault.delay;
+    begin_at(each->due_until, *each);
+  }
+}
+
+void World::begin_episode(int64_t episode) {
+  for (const std::unique_ptr<Active>& each : faults_)
+    if (each->fault.episode == episode) arm(*each, kernel_.now());
+}
+
+bool World::lasts(int64_t episode) const {
+  return std::ranges::any_of(faults_, [&](const auto& each) {
+    const PlannedFault& fault = each->fault;
+    if (fault.episode != episode || each->has_ended) return false;
+    const FaultCourse course = traits(fault.kind).course;
+    const bool has_end = course == FaultCourse::kForTime ||
+                         (course == FaultCourse::kUntilStart && fault.restart_after);
+    return (each->has_begun && has_end) || kernel_.now() < each->due_until + kEpisodeGrace;
+  });
+}
+
+void World::end_episode(int64_t episode) {
+  for (const std::unique_ptr<Active>& each : faults_) {
+    if (each->fault.episode != episode) continue;
+    each->waits_from = Instant::far_future();
+    each->has_ended |= !each->has_begun;
+    if (!each->has_begun) continue;
+    Machine& machine = find(each->fault.node);
+    if (std::exchange(each->keeps_down, false))
+      start_at(std::max(kernel_.now(), machine.down_until), *each, machine);
+    if (!each->has_ended) end(*each);
+    if (traits(each->fault.kind).target == FaultTarget::kClock) machine.node.set_wall_clock_right();
+  }
 }
 
 bool World::strike(NodeId node, const std::string& where,
@@ -82,17 +135,33 @@ bool World::strike(NodeId node, const std::string& where,
 
 void World::begin_at(Instant time, Active& active) {
   at(time, [this, &active] {
-    if (is_healed_) return;
-    if (find_node(active.fault)) return begin(active);
-    begin_at(kernel_.now() + kRoleWait, active);
+    if (is_healed_ || active.has_ended) return;
+    if (!find_node(active.fault)) return begin_at(kernel_.now() + kRoleWait, active);
+    if (active.fault.kind == FaultKind::kThreadPause) return pause_thread(active);
+    begin(active);
   });
+}
+
+// The fault begins when the program holds a thread.
+void World::pause_thread(Active& active) {
+  Program* const program = find(active.fault.node).node.program();
+  if (program == nullptr) return begin_at(kernel_.now() + kRoleWait, active);
+  program->pause_thread({.thread = active.fault.thread,
+                         .key = mix(kernel_.seed(), stream_id("fault.thread"), active.fault.id, 0),
+                         .length = active.fault.duration,
+                         .is_over = [this, &active] { return is_healed_ || active.has_ended; },
+                         .begin =
+                             [this, &active](const std::string& where) {
+                               active.fault.struck = where;
+                               begin(active);
+                             }});
 }
 
 bool World::find_node(PlannedFault& fault) const {
   if (!fault.waits_for_role()) return true;
   const std::optional<NodeId> holder = find_holder_(fault.role);
   if (!holder || *holder == fault.peer) return false;
-  fault.node = *holder;
+  fault.aim_at(*holder);
   return true;
 }
 
@@ -115,6 +184,7 @@ void World::begin(Active& active) {
       active.direct_effects += machine.node.is_running() ? 1 : 0;
       machine.node.processor().set_paused(true);
       break;
+    case FaultKind::kThreadPause: ++active.direct_effects; break;
     case FaultKind::kReadOnly: machine.disk.turn_read_only(fault.id); break;
     case FaultKind::kFsyncError: inject(machine, fault, DiskFaultKind::kSyncError); break;
     case FaultKind::kWriteBackError: inject(machine, fault, DiskFaultKind::kWriteBackError); break;

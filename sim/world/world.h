@@ -93,10 +93,17 @@ class World {
   // specified restart_after.
   void bring_back(uint32_t fault, Instant time);
   // Starts a fault that waits for a place on this node and that `fits` accepts, in a moment.
-  // Returns
-  // whether there was one. `where` is recorded in its event.
+  // Returns whether there was one. `where` is recorded in its event.
   bool strike(NodeId node, const std::string& where,
               const std::function<bool(const PlannedFault&)>& fits);
+  // Starts the faults that wait for this.
+  void trigger(Trigger trigger);
+  // Schedules the faults of an episode, from now.
+  void begin_episode(int64_t episode);
+  // Returns whether one of its faults is still due, or has yet to reach its planned end.
+  bool lasts(int64_t episode) const;
+  // Heals what is left of an episode, and drops its faults that have not begun.
+  void end_episode(int64_t episode);
   // Continues with other random choices. Earlier draws stay as they are.
   void reseed(uint64_t seed, std::unique_ptr<Chooser> chooser);
   // Ends every active fault and starts every machine that is down. Later faults are dropped.
@@ -113,7 +120,8 @@ class World {
     bool keeps_down = false;      // until it is brought back or everything is healed
     uint64_t direct_effects = 0;  // effects that neither disk nor network count
     uint64_t bytes = 0;
-    Instant waits_from = Instant::far_future();  // for a place
+    Instant waits_from = Instant::far_future();  // for a place or a trigger
+    Instant due_until{};                         // the latest planned beginning
 
     bool lasts(FaultKind kind, NodeId node) const {
       return has_begun && !has_ended && fault.kind == kind && fault.node == node;
@@ -121,7 +129,9 @@ class World {
   };
 
   void at(Instant time, std::function<void()> action);
+  void arm(Active& active, Instant begin);
   void begin_at(Instant time, Active& active);
+  void pause_thread(Active& active);
   void begin(Active& active);
   bool find_node(PlannedFault& fault) const;
   void end(Active& active);

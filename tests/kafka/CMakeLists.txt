@@ -27,7 +27,8 @@ if(FAULTLINE_TESTS)
   if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     add_test(NAME kafka.real_brokers
              COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/real_brokers_test.py" $<TARGET_FILE:faultline> Commands)
-    set_tests_properties(kafka.real_brokers PROPERTIES LABELS sim)
+    add_test(NAME kafka.episodes COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/episodes_test.py" $<TARGET_FILE:faultline> Quick)
+    set_tests_properties(kafka.real_brokers kafka.episodes PROPERTIES LABELS sim)
   endif()
   # Runs the plans for a layout with kafka-reassign-partitions.
   add_test(NAME kafka.reassign

@@ -82,7 +82,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
                      RunSignals& signals)
       : FolderDisk(env, life.cluster->disk, /*can_fail=*/true),
         life_(life),
-        time_(env, client, signals.begin, signals.workload_end),
+        time_(env, client, signals.begin, &signals.workload_end),
         has_stop_(client.stop.has_value()),
         scope_(env.executor) {
     if (life.files) options.disk = this;
@@ -100,6 +100,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
     if (has_stop_) scope_.spawn(stop_in_time());
     co_await guest_->run();
   }
+  void pause_thread(const sim::ThreadPause& pause) override { guest_->pause_thread(pause); }
   void request_stop() override {
     time_.request_stop();
     guest_->request_stop();

@@ -32,7 +32,7 @@ bool may_lose_pages(const Scenario& scenario) {
   const auto is_of_machine = [](const Fault& fault) {
     return fault.kind == sim::FaultKind::kPowerLoss || fault.kind == sim::FaultKind::kDiskReplaced;
   };
-  return has_disk_faults(scenario) ||
+  return has_disk_faults(scenario) || scenario.faults.has_episodes() ||
          std::ranges::any_of(scenario.faults.timeline, is_of_machine) ||
          std::ranges::any_of(scenario.faults.random.budget, is_of_machine, &FaultBudget::fault);
 }
@@ -124,6 +124,7 @@ class GuestBroker final : public sim::Program, public BrokerView, private Folder
     if (keeps_copies_) scope_.spawn(run_write_back());
     co_await guest_->run();
   }
+  void pause_thread(const sim::ThreadPause& pause) override { guest_->pause_thread(pause); }
   void request_stop() override {
     is_stopping_ = true;
     guest_->request_stop();

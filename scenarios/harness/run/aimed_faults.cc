@@ -38,6 +38,24 @@ std::optional<LeaderEpoch> epoch_of_leader(const sim::Program* broker,
   return std::nullopt;
 }
 
+std::optional<NodeId> find_follower(const Scenario& scenario, const sim::World& world,
+                                    const Role& role, const AssignedPartition& led, NodeId leader) {
+  const auto nodes = static_cast<int>(scenario.cluster.nodes().size());
+  for (int step = 1; step < nodes; ++step) {
+    const auto index =
+        static_cast<size_t>((leader.value - 1 + nodes + step * role.follower) % nodes);
+    sim::Node& node = world.machines()[index]->node;
+    const auto is_copy = [&](const ReplicaView& view) {
+      return view.topic == led.topic && view.partition == led.partition;
+    };
+    if (role.kind == Role::Kind::kController
+            ? node.is_running() && scenario.cluster.is_voter(index)
+            : std::ranges::any_of(replicas_of(node.program()), is_copy))
+      return node.id();
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& world,
@@ -56,23 +74,49 @@ std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& wo
     holder = node.id();
     last = epoch;
   }
-  return holder;
+  return holder && role.follower != 0 ? find_follower(scenario, world, role, led, *holder) : holder;
 }
 
 void AimedFaults::on_event(const sim::EventView& event) {
   check::deliver(event, [&](const history::FaultInjected& injected) {
     const auto fault = std::ranges::find(plan_.faults, injected.fault, &sim::PlannedFault::id);
     if (fault == plan_.faults.end()) return;
-    if (fault->waits_for_place()) {
+    const Instant now = Instant{event.header.time_ns} - begin_;
+    if (fault->waits_for_place() || fault->kind == FaultKind::kThreadPause)
       fault->struck = injected.detail;
-      fault->waited = Instant{event.header.time_ns} - begin_ - fault->at;
-    }
+    if (fault->waits_for_role() && fault->episode == 0) fault->at = now;
+    if (fault->episode > 0 || fault->after != sim::Trigger::kNone || fault->waits_for_place() ||
+        !fault->struck.empty())
+      fault->waited = now - fault->at;
     if (!fault->waits_for_role()) return;
-    fault->node = NodeId{event.header.node};
-    fault->at = Instant{event.header.time_ns} - begin_;
+    fault->aim_at(NodeId{event.header.node});
     const auto [of_controllers, of_machines] = disturbances_of(scenario_, *fault);
     checks_.expect(of_controllers, of_machines);
   });
+}
+
+sim::Trigger trigger_of(const sim::EventView& event, const check::ClusterState& cluster) {
+  using enum sim::Trigger;
+  switch (event.header.kind) {
+    case history::NodeStarted::kType.id: return kRestart;
+    case history::TransactionEnding::kType.id: return kEndTxn;
+    case history::CommitSent::kType.id: return kOffsetCommit;
+    case history::GroupJoining::kType.id:
+    case history::GroupEntering::kType.id: return kRebalance;
+    case history::ControllerState::kType.id:
+      return cluster.controller().since_ns == event.header.time_ns ? kNewController : kNone;
+    default: break;
+  }
+  sim::Trigger trigger = kNone;
+  check::deliver(event, [&](const history::PartitionDecided& now) {
+    const check::PartitionState& state = cluster.at(now);
+    const history::PartitionDecided& before = state.decided_before;
+    if (state.decided_by != event.header.id || before.topic.empty()) return;
+    if (now.in_sync.size() != before.in_sync.size())
+      trigger = now.in_sync.size() < before.in_sync.size() ? kFewerInSync : kMoreInSync;
+    if (now.leader >= 0 && now.leader != before.leader) trigger = kNewLeader;
+  });
+  return trigger;
 }
 
 }  // namespace faultline::scenarios

@@ -20,6 +20,9 @@ namespace faultline::scenarios {
 std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& world,
                                   const Role& role);
 
+// Returns what the event means for faults that wait. `cluster` already contains the event.
+sim::Trigger trigger_of(const sim::EventView& event, const check::ClusterState& cluster);
+
 // When a fault hits a role, writes the node and the time into the plan and passes the disturbance
 // to the checkers. Must receive each event before the checkers do. Times in the plan are relative
 // to `begin`.

@@ -71,7 +71,10 @@ class Terms {
 
 Bound longer(const Bound& one, const Bound& other) { return one.ns() >= other.ns() ? one : other; }
 Duration longest_run(const Scenario& scenario) {
-  return scenario.time + scenario.settle + kFlushMax;
+  const Faults& faults = scenario.faults;
+  const int64_t episodes =
+      faults.has_episodes() ? faults.episodes + std::ssize(faults.timeline) : 0;
+  return scenario.time + seconds(60) * episodes + scenario.settle + kFlushMax;
 }
 
 check::Bounds durations_of(const Scenario& scenario) {
@@ -217,6 +220,15 @@ check::Bounds bounds_of(const Scenario& scenario) {
       bounds.unobserved.insert(node);
   }
   return bounds;
+}
+
+RecoveryBounds recovery_bounds_of(const Scenario& scenario) {
+  const Terms of(scenario);
+  const check::Bounds bounds = durations_of(scenario);
+  return {.cluster = bounds.recovery + bounds.echo + bounds.unnoticed * 2,
+          .clients = bounds.request + bounds.unnoticed * 2 + bounds.rebalance + bounds.abort +
+                     of.client("transaction.timeout.ms") +
+                     longer(of.client("max.poll.interval.ms"), bounds.share_session)};
 }
 
 check::GroupPace pace_of(const Scenario& scenario) {

@@ -9,6 +9,12 @@
 namespace faultline::scenarios {
 
 check::Bounds bounds_of(const Scenario& scenario);
+// How long the cluster, and then its clients, may take to recover from an episode.
+struct RecoveryBounds {
+  check::Bound cluster;
+  check::Bound clients;
+};
+RecoveryBounds recovery_bounds_of(const Scenario& scenario);
 check::GroupPace pace_of(const Scenario& scenario);
 
 }  // namespace faultline::scenarios

@@ -172,8 +172,7 @@ check::PropertyResult judge_budget(PlanClass plan, const check::LedgerReport& le
   return result;
 }
 
-PlanClass classify(const Scenario& scenario, const sim::FaultPlan& plan) {
-  if (plan.faults.empty()) return PlanClass::kFaultFree;
+static PlanClass classify_episode(const Scenario& scenario, const sim::FaultPlan& plan) {
   const bool destroys = std::ranges::any_of(plan.faults, [&](const sim::PlannedFault& fault) {
     return fault.node.value <= std::ssize(scenario.cluster.nodes()) &&
            is_destructive(scenario, fault.kind);
@@ -184,6 +183,17 @@ PlanClass classify(const Scenario& scenario, const sim::FaultPlan& plan) {
       destroyed.insert(fault.node);
   const int64_t copies = copies_on(scenario, racks_of(scenario), destroyed);
   return copies > spare_copies(scenario) ? PlanClass::kOverBudget : PlanClass::kInBudget;
+}
+
+// After an episode, every replica has its copy again.
+PlanClass classify(const Scenario& scenario, const sim::FaultPlan& plan) {
+  std::map<int64_t, sim::FaultPlan> episodes;
+  for (const sim::PlannedFault& fault : plan.faults)
+    episodes[fault.episode].faults.push_back(fault);
+  PlanClass worst = PlanClass::kFaultFree;
+  for (const auto& [number, episode] : episodes)
+    worst = std::max(worst, classify_episode(scenario, episode));
+  return worst;
 }
 
 }  // namespace faultline::scenarios

@@ -37,6 +37,7 @@ class ClientBuilder {
   std::unique_ptr<sim::Program> admin(Env& env) const;  // carries out the operations
   std::unique_ptr<sim::Program> stream_reader(Env& env) const;
   std::unique_ptr<sim::Program> users(Env& env) const;  // changes passwords and rights
+  client::ConnectionConfig tool_connection(Env& env, const std::string& name) const;
 
  private:
   ClientHalves halves_of(Env& env, const Client& processor) const;
@@ -46,7 +47,6 @@ class ClientBuilder {
   std::map<std::string, int64_t> compacted_topics() const;  // with their delete.retention.ms
   client::Properties properties_of(const Client& client) const;
   std::vector<TopicPartition> partitions_of(const Client& client) const;
-  client::ConnectionConfig tool_connection(Env& env, const std::string& name) const;
 
   const Scenario& scenario_;
   const uint64_t seed_;

@@ -221,6 +221,15 @@ void RunNodes::start_clients() {
   }
 }
 
+void RunNodes::start_monitor(MonitorSignals& signals) {
+  sim::MachineConfig monitor = tool_config("monitor");
+  monitor.node.id = NodeId{users_node_.value + 1};
+  world_.add_machine(monitor, [this, &signals](Env& env) {
+    return make_monitor_program(env, scenario_, build_.tool_connection(env, "monitor"), signals);
+  });
+  world_.start(monitor.node.id);
+}
+
 void RunNodes::start_audit() { world_.start(audit_node_); }
 
 }  // namespace faultline::scenarios

@@ -12,6 +12,7 @@
 #include "scenarios/harness/run/build_clients.h"
 #include "scenarios/harness/run/client_programs.h"
 #include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/run/monitor_program.h"
 #include "scenarios/harness/run/run_security.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/scenario.h"
@@ -36,6 +37,7 @@ class RunNodes {
   void start_set_up();
   void start_clients();
   void start_audit();
+  void start_monitor(MonitorSignals& signals);
 
  private:
   sim::MachineConfig machine_config(const std::string& name) const;

@@ -9,6 +9,8 @@
 
 #include "broker/base/assert.h"
 #include "scenarios/harness/run/budget.h"
+#include "scenarios/harness/run/choose_episodes.h"
+#include "scenarios/harness/run/draw_episodes.h"
 #include "scenarios/harness/run/knobs.h"
 
 namespace faultline::scenarios {
@@ -65,6 +67,7 @@ Fault described(const sim::PlannedFault& planned, const std::map<NodeId, std::st
   if (planned.peer.value >= 0) fault.peer = names.at(planned.peer);
   fault.at = fault.at_latest = planned.at - Instant{};
   fault.latency = {planned.latency_p50, planned.latency_p99};
+  if (fault.cut_from != sim::CutFrom::kAll) return fault;
   for (const std::vector<NodeId>& group : planned.groups) {
     std::vector<std::string>& ids = fault.groups.emplace_back();
     for (const NodeId node : group) ids.push_back(names.at(node));
@@ -94,6 +97,19 @@ std::vector<NodeId> victims(const Scenario& scenario, const Nodes& nodes, const 
   return hit;
 }
 
+std::vector<NodeId> nodes_of_kind(const Scenario& scenario, sim::CutFrom kind) {
+  using enum sim::CutFrom;
+  const size_t machines = scenario.cluster.nodes().size();
+  std::vector<NodeId> nodes;
+  for (size_t i = 0; i < machines + scenario.clients.size(); ++i)
+    if (i >= machines
+            ? kind == kClients
+            : kind == kCluster || (kind == kBrokers && i < scenario.cluster.brokers.size()) ||
+                  (kind == kControllers && scenario.cluster.is_voter(i)))
+      nodes.push_back(NodeId{static_cast<int32_t>(i) + 1});
+  return nodes;
+}
+
 // A partition separates the whole rack from the others. Other faults hit each broker of the rack
 // separately.
 void add_fault(const Scenario& scenario, const sim::PlannedFault& fault,
@@ -108,9 +124,11 @@ void add_fault(const Scenario& scenario, const sim::PlannedFault& fault,
     plan.faults.push_back(std::move(each));
     return;
   }
+  if (fault.cut_from != sim::CutFrom::kAll)
+    each.groups = {{}, nodes_of_kind(scenario, fault.cut_from)};
   for (size_t i = 0; i < hit.size(); ++i) {
     each.id = fault.id + kRackIds * static_cast<uint32_t>(i);
-    each.node = hit[i];
+    each.aim_at(hit[i]);
     plan.faults.push_back(each);
   }
 }
@@ -118,7 +136,8 @@ void add_fault(const Scenario& scenario, const sim::PlannedFault& fault,
 void add_timeline(const Scenario& scenario, uint64_t seed, const Nodes& nodes,
                   sim::FaultPlan& plan) {
   uint32_t place = 0;
-  for (const Fault& fault : scenario.faults.timeline) {
+  for (const Fault& fault :
+       scenario.faults.episodes > 0 ? choose_episodes(scenario, seed) : scenario.faults.timeline) {
     ++place;
     const uint32_t id = fault.id != 0 ? static_cast<uint32_t>(fault.id) : place;
     Draws draws(seed, stream_id("fault.timeline"), kTimelineEntity + id - 1);
@@ -160,6 +179,7 @@ void draw_place(const Scenario& scenario, const Fault& fault, Draws& draws,
                 sim::PlannedFault& planned) {
   const auto client = std::ranges::find(scenario.clients, fault.node, &Client::id);
   if (client == scenario.clients.end() || client->type != ClientType::kApplication ||
+      fault.after != sim::Trigger::kNone ||
       (fault.kind != FaultKind::kKill && fault.kind != FaultKind::kPowerLoss))
     return;
   if (fault.place.empty() && draws.chance(kAtPlaces)) planned.place = Fault::kAnyPlace;
@@ -213,6 +233,8 @@ void add_random(const Scenario& scenario, uint64_t seed, const Nodes& nodes, sim
         hit = {NodeId{}};
       }
       draw_place(scenario, fault, draws, planned);
+      if (fault.kind == FaultKind::kThreadPause)
+        planned.duration = draw_length(draws, milliseconds(1), fault.duration);
       add_fault(scenario, planned, hit, plan);
     }
   }
@@ -236,9 +258,9 @@ sim::FaultPlan derive_plan(const Scenario& scenario, uint64_t seed) {
   const Nodes nodes = number_nodes(scenario);
   sim::FaultPlan plan;
   add_timeline(scenario, seed, nodes, plan);
-  add_random(scenario, seed, nodes, plan);
+  if (scenario.faults.episodes == 0) add_random(scenario, seed, nodes, plan);
   std::sort(plan.faults.begin(), plan.faults.end(), [](const auto& a, const auto& b) {
-    return std::tuple(a.at, a.id, a.node) < std::tuple(b.at, b.id, b.node);
+    return std::tuple(a.episode, a.at, a.id, a.node) < std::tuple(b.episode, b.at, b.id, b.node);
   });
   return plan;
 }

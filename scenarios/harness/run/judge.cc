@@ -11,6 +11,7 @@
 #include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/bounds.h"
 #include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/run/episode_checks.h"
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/lasting_causes.h"
 #include "scenarios/harness/run/queue_accounts.h"
@@ -44,8 +45,6 @@ void keep_judged(const std::vector<std::string>& names, check::CheckReport& repo
                    : report.why_unknown.empty() ? check::Verdict::kHeld
                                                 : check::Verdict::kUnknown;
 }
-
-namespace {}  // namespace
 
 check::CheckSuite::Options check_options(const Scenario& scenario, const sim::FaultPlan& plan) {
   check::CheckSuite::Options options{.faults_expected = !plan.faults.empty()};
@@ -109,6 +108,7 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   FailedRequests failed_requests(played);
   QueueAccounts queues(played);
   Denials denials(checks);
+  EpisodeChecks episodes(played);
   for (uint64_t i = events.first_index(); i < events.end_index(); ++i) {
     const sim::EventView event = events.at(i);
     aimed.on_event(event);
@@ -119,9 +119,10 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
     streams.on_event(event);
     failed_requests.on_event(event);
     queues.on_event(event);
+    episodes.on_event(event);
   }
   check::CheckReport report =
-      conclude(played, classify(played, plan), ledger.report(), checks.report());
+      conclude(played, classify(played, plan), ledger.report(), episodes.added_to(checks.report()));
   ends.add_to(report);
   streams.add_to(report);
   failed_requests.add_to(report);

@@ -160,7 +160,8 @@ Fault draw_numbers(const Fault& fault, uint64_t seed) {
   turn_number(drawn.hang, standard.hang, false, true, kind, "hang", seed);
   turn_number(drawn.one_way, standard.one_way, false, true, kind, "one_way", seed);
   const bool takes_rack = (sim::traits(kind).parameters & sim::kTakesRack) != 0;
-  if (takes_rack && drawn.node.empty() && drawn.groups.empty())
+  if (takes_rack && drawn.node.empty() && drawn.groups.empty() &&
+      drawn.cut_from == sim::CutFrom::kAll)
     turn_number(drawn.rack, standard.rack, {}, std::string(kAnyRack), kind, "rack", seed);
   turn_chance(drawn.keep, standard.keep, kind, "keep", seed);
   turn_chance(drawn.reorder, standard.reorder, kind, "reorder", seed);

@@ -25,7 +25,7 @@ class ProcessorProgram final : public sim::Program, private client::SendListener
       : env_(env),
         client_(client),
         tells_keys_(tells_keys),
-        time_(env, client, begin, Instant::far_future()),
+        time_(env, client, begin),
         config_(std::move(producer)),
         producer_(env, config_, kNumber, *this),
         transactions_(env, config_, producer_, client.abort_every),

@@ -41,7 +41,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
         partitions_(workload.partitions),
         delete_retention_ms_(workload.delete_retention_ms),
         signals_(signals),
-        time_(env, client_, signals.begin, signals.workload_end),
+        time_(env, client_, signals.begin, &signals.workload_end),
         arrivals_(workload.seed, stream_id("workload.arrival"), hash_of(client_.id)),
         keys_(workload.seed, stream_id("workload.key"), hash_of(client_.id)),
         sizes_(workload.seed, stream_id("workload.size"), hash_of(client_.id)),

@@ -50,7 +50,8 @@ check::Disturbance lasting_disturbance(const sim::PlannedFault& fault,
                                        const std::vector<int32_t>& nodes, Duration in_time) {
   check::Disturbance disturbance{.fault = fault.id, .nodes = {}, .links = {}};
   const sim::FaultTraits& traits = sim::traits(fault.kind);
-  const bool is_pause = fault.kind == sim::FaultKind::kPause;
+  const bool is_pause =
+      fault.kind == sim::FaultKind::kPause || fault.kind == sim::FaultKind::kThreadPause;
   const bool is_slow = traits.target == sim::FaultTarget::kDisk || is_pause ||
                        traits.target == sim::FaultTarget::kClock;
   if (is_slow) disturbance.nodes.push_back(fault.node.value);

@@ -27,7 +27,7 @@ class ConsumerProgram final : public sim::Program {
   ConsumerProgram(Env& env, const Client& client, std::vector<TopicPartition> partitions,
                   client::ConsumerConfig config, Instant begin)
       : env_(env),
-        time_(env, client, begin, Instant::far_future()),
+        time_(env, client, begin),
         is_subscriber_(!config.group.id.empty() && client.assignment.empty()),
         topics_(client.topics),
         record_time_(client.record_time),

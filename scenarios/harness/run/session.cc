@@ -14,6 +14,7 @@
 #include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/build_world.h"
+#include "scenarios/harness/run/episodes.h"
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/phases.h"
@@ -30,6 +31,7 @@ namespace faultline::scenarios {
 namespace {
 
 constexpr Duration kLogAuditMax = seconds(5);
+constexpr Duration kEpisodesMax = seconds(100 * int64_t{86'400});
 constexpr Duration kStep = milliseconds(100);  // interval for checking whether a phase has ended
 
 std::unique_ptr<sim::Chooser> make_chooser(Schedule schedule, uint64_t seed) {
@@ -93,8 +95,10 @@ class Pacemaker {
 
 class Run {
  public:
-  Run(const Scenario& scenario, const RunOptions& options, RunResult& result)
+  Run(const Scenario& scenario, const RunOptions& options, RunResult& result,
+      const check::CheckSuite& checks)
       : scenario_(scenario),
+        checks_(checks),
         result_(result),
         goes_on_(options.goes_on),
         security_(scenario.security.protocol == Protocol::kPlaintext
@@ -119,7 +123,8 @@ class Run {
 
   void report_progress() {
     const Duration end = signals_.is_set_up ? signals_.workload_end - signals_.begin : Duration{};
-    if (!goes_on_({phase_, now(), end})) world_.kernel().stop("interrupted");
+    if (!goes_on_({phase_, now(), has_episodes_left() ? episodes_->expected_length() : end}))
+      world_.kernel().stop("interrupted");
   }
 
   // Runs the set-up, until the clients have been started.
@@ -158,14 +163,22 @@ class Run {
     }
     phase_ = "workload and faults";
     run_nodes_.start_clients();
+    if (scenario_.faults.has_episodes()) start_episodes();
+  }
+
+  void trigger_faults(const sim::EventView& event) {
+    const sim::Trigger trigger = trigger_of(event, checks_.cluster());
+    if (trigger != sim::Trigger::kNone) world_.trigger(trigger);
   }
 
   Instant begins() const { return signals_.begin; }
   Duration now() { return world_.kernel().now() - signals_.begin; }
 
   void advance(Duration to) {
-    if (result_.stopped_because.empty())
-      pace_.run_until(signals_.begin + std::min(to, scenario_.time));
+    if (!result_.stopped_because.empty()) return;
+    if (!episodes_) return pace_.run_until(signals_.begin + std::min(to, scenario_.time));
+    while (has_episodes_left() && now() < to && !world_.kernel().is_stopped())
+      pace_.run_until(std::min(signals_.begin + to, next_step_));
   }
 
   void add(const sim::PlannedFault& fault) { world_.add(fault, signals_.begin); }
@@ -208,7 +221,8 @@ class Run {
   void end() {
     if (!result_.stopped_because.empty()) return;
     sim::Kernel& kernel = world_.kernel();
-    advance(scenario_.time);
+    advance(episodes_ ? kEpisodesMax : scenario_.time);
+    if (episodes_) signals_.workload_end = kernel.now() + scenario_.settle + kTail;
     if (kernel.is_stopped()) return give_up(kernel.stop_reason());
     phase_ = "recovery";
     result_.places = places_.list(signals_.begin);
@@ -252,9 +266,25 @@ class Run {
   void begin_at(Instant begin) {
     signals_.begin = begin;
     result_.begin = begin - Instant{};
-    signals_.workload_end = begin + scenario_.time + scenario_.settle + kTail;
+    signals_.workload_end = begin +
+                            (scenario_.faults.has_episodes() ? kEpisodesMax : scenario_.time) +
+                            scenario_.settle + kTail;
     world_.schedule(result_.plan, begin);
   }
+
+  void start_episodes() {
+    const auto noted = [this](const auto& event) { note(event); };
+    episodes_ = std::make_unique<Episodes>(scenario_, result_.plan, world_, checks_, monitor_,
+                                           Episodes::Notes{noted, noted});
+    run_nodes_.start_monitor(monitor_);
+    step_episodes();
+  }
+  void step_episodes() {
+    episodes_->step();
+    next_step_ = world_.kernel().now() + kStep;
+    if (has_episodes_left()) pace_.call_at(next_step_, [this] { step_episodes(); });
+  }
+  bool has_episodes_left() const { return episodes_ && !episodes_->is_done(); }
 
   void dump_threads(const std::string& name) {
     for (size_t i = 0; i < scenario_.cluster.nodes().size(); ++i) {
@@ -291,21 +321,27 @@ class Run {
   static constexpr int32_t kWorldNode = -1;
 
   const Scenario& scenario_;
+  const check::CheckSuite& checks_;
   RunResult& result_;
   const std::function<bool(const RunProgress&)>& goes_on_;
   std::string_view phase_ = "set-up";
   sim::NullSink unwatched_;
   RunSignals signals_;
+  MonitorSignals monitor_;
   const std::unique_ptr<RunSecurity> security_;  // null: no authentication or encryption
   std::optional<server::ScriptedErrors> errors_;
   sim::World world_;
   ProgramPlaces places_{world_};
   Pacemaker pace_;
   RunNodes run_nodes_;
+  std::unique_ptr<Episodes> episodes_;
+  Instant next_step_;
 };
 
+bool has_trigger(const sim::PlannedFault& fault) { return fault.after != sim::Trigger::kNone; }
+
 bool is_earlier(const sim::PlannedFault& a, const sim::PlannedFault& b) {
-  return std::tuple(a.at, a.id, a.node) < std::tuple(b.at, b.id, b.node);
+  return std::tuple(a.episode, a.at, a.id, a.node) < std::tuple(b.episode, b.at, b.id, b.node);
 }
 
 }  // namespace
@@ -323,7 +359,12 @@ struct Session::State final : sim::EventObserver {
     check::CheckSuite::Options judging = check_options(scenario, result.plan);
     judging.faults_expected |= late_faults == LateFaults::kExpected;
     checks.emplace(judging);
+    episodes = std::make_unique<EpisodeChecks>(scenario);
+    // Episodes and triggers depend on what the checkers know.
+    if (scenario.faults.has_episodes() || std::ranges::any_of(result.plan.faults, has_trigger))
+      options.watch = Watch::kCheckers;
     if (options.watch == Watch::kCheckers) {
+      result.recorder->add_observer(*episodes);
       aimed.emplace(scenario, result.begin, result.plan, *checks);
       result.recorder->add_observer(*aimed);
       result.recorder->add_observer(*checks);
@@ -339,14 +380,18 @@ struct Session::State final : sim::EventObserver {
       result.recorder->add_observer(*queues);
     }
     if (options.observer != nullptr) result.recorder->add_observer(*options.observer);
-    run.emplace(scenario, options, result);
-    if (options.goes_on) result.recorder->add_observer(*this);
+    run.emplace(scenario, options, result, *checks);
+    if (options.goes_on || late_faults == LateFaults::kExpected ||
+        std::ranges::any_of(result.plan.faults, has_trigger))
+      result.recorder->add_observer(*this);
     run->start();
   }
 
   // Real programs cause few events in much time.
-  void on_event(const sim::EventView&) override {
-    if (--events_to_report > 0 || is_over || !run) return;
+  void on_event(const sim::EventView& event) override {
+    if (is_over || !run) return;
+    run->trigger_faults(event);
+    if (!options.goes_on || --events_to_report > 0) return;
     events_to_report = scenario.host == nullptr ? 4096 : 1;
     run->report_progress();
   }
@@ -354,7 +399,7 @@ struct Session::State final : sim::EventObserver {
   int events_to_report = 0;
   bool is_over = false;
 
-  const RunOptions options;
+  RunOptions options;
   Scenario scenario;
   RunResult result;
   std::optional<check::CheckSuite> checks;
@@ -365,6 +410,7 @@ struct Session::State final : sim::EventObserver {
   std::optional<StreamChecks> streams;
   std::optional<FailedRequests> failed_requests;
   std::optional<QueueAccounts> queues;
+  std::unique_ptr<EpisodeChecks> episodes;
   std::optional<Run> run;  // last, because its destructor still emits events to the others
 };
 
@@ -431,8 +477,9 @@ RunResult Session::finish() {
   });
   result.plan_class = classify(state.scenario, result.plan);
   result.ledger = state.ledger.report();
-  result.report =
-      conclude(state.scenario, result.plan_class, result.ledger, state.checks->report());
+  result.report = conclude(state.scenario, result.plan_class, result.ledger,
+                           state.episodes->added_to(state.checks->report()));
+  result.episodes = state.episodes->episodes();
   if (!state.scenario.cluster.has_own_brokers() && !result.stopped_because.empty() &&
       result.report.verdict == check::Verdict::kUnknown)
     result.report.why_unknown = result.stopped_because;

@@ -15,7 +15,7 @@ class ShareProgram final : public sim::Program {
       : env_(env),
         client_(client),
         release_every_(client_integer(client, "application.release.every")),
-        time_(env, client, begin, Instant::far_future()),
+        time_(env, client, begin),
         config_(std::move(config)) {}
 
   Task<void> run() override {

@@ -15,6 +15,7 @@
 
 #include "model/check/suite.h"
 #include "scenarios/harness/run/budget.h"
+#include "scenarios/harness/run/episode_checks.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/faults/plan.h"
@@ -100,6 +101,7 @@ struct RunResult {
   std::vector<FailedRequest> failed_requests;  // on demand, in order
   std::vector<uint64_t> choices;
   std::vector<PassedPlace> places;  // until the faults were healed
+  std::vector<PlayedEpisode> episodes;
   bool replay_on_track = true;
   Duration simulated;
   // Why the run stopped early: a livelock, a failed set-up, or an audit that did not finish. Empty

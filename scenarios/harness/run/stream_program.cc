@@ -12,7 +12,7 @@ class StreamProgram final : public sim::Program {
   StreamProgram(Env& env, const Client& client, const streams::Topology& topology,
                 streams::InstanceConfig config, Instant begin)
       : env_(env),
-        time_(env, client, begin, Instant::far_future()),
+        time_(env, client, begin),
         instance_(env, topology, std::move(config), kNumber) {}
 
   Task<void> run() override {

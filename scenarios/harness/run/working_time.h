@@ -18,16 +18,18 @@ namespace faultline::scenarios {
 
 class WorkingTime {
  public:
-  // `begin`: time 0 of the scenario. `end`: when clients without a `stop` finish their work.
-  WorkingTime(Env& env, const Client& client, Instant begin, Instant end)
+  // `begin`: time 0 of the scenario. `end`: when clients without a `stop` finish their work; it may
+  // move. Null: never.
+  WorkingTime(Env& env, const Client& client, Instant begin, const Instant* end = nullptr)
       : env_(env),
         start_(std::max(env.clock.now(), begin + client.start)),
-        stop_(client.stop ? std::min(begin + *client.stop, end) : end),
+        stop_(client.stop ? begin + *client.stop : Instant::far_future()),
+        end_(end),
         alarm_(env.timers) {}
 
   Instant start() const { return start_; }
-  Instant stop() const { return stop_; }
-  bool is_over() const { return is_asked_to_stop_ || env_.clock.now() >= stop_; }
+  Instant stop() const { return end_ == nullptr ? stop_ : std::min(stop_, *end_); }
+  bool is_over() const { return is_asked_to_stop_ || env_.clock.now() >= stop(); }
 
   // Completes at `time`, or when the process is asked to stop. Errors: kCancelled.
   Alarm::Sleep sleep_until(Instant time) {
@@ -71,6 +73,7 @@ class WorkingTime {
   Env& env_;
   const Instant start_;
   const Instant stop_;
+  const Instant* const end_;
   bool is_asked_to_stop_ = false;
   Alarm alarm_;
 };

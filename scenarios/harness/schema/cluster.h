@@ -122,6 +122,7 @@ struct Cluster {
   // Only for real brokers.
   std::vector<std::string> log_levels{};  // "INFO" or "LOGGER=INFO"
   std::vector<ThreadDump> thread_dumps{};
+  std::vector<std::string> expected_exceptions{};
 
   bool has_own_brokers() const { return software == kOwnBroker; }
 

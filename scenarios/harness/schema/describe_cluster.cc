@@ -114,6 +114,10 @@ void describe_diagnostics(Visitor& v, Cluster& cluster) {
                   "\"kafka.server=DEBUG\" for one. --app-output shows the log.",
            .other_name = "log_level"},
           cluster.log_levels, Names::kAnything);
+  v.texts({.name = "expected_exceptions",
+           .doc = "Exceptions of Apache Kafka that are no findings: a part of the class, the "
+                  "message or the first method of Kafka on the stack."},
+          cluster.expected_exceptions, Names::kAnything);
   v.list<ThreadDump>(
       {.name = "thread_dumps",
        .doc = "Times at which Apache Kafka prints the stacks of its threads (SIGQUIT). "

@@ -46,6 +46,27 @@ constexpr Word kDirections[] = {
     {"out", "Only bytes that the fault's node sends."},
 };
 
+constexpr Word kTriggers[] = {
+    {"none", "The fault starts at its time."},
+    {"new-leader", "The controllers have given a partition another leader."},
+    {"fewer-in-sync",
+     "A replica has left the in-sync replicas of a partition, which has no new leader."},
+    {"more-in-sync", "A replica has joined them."},
+    {"new-controller", "A controller has become the active one."},
+    {"restart", "A process has started."},
+    {"end-txn", "A client begins to commit or abort a transaction."},
+    {"offset-commit", "A client has sent a commit of offsets."},
+    {"rebalance", "A client asks to join a group."},
+};
+
+constexpr Word kCutFrom[] = {
+    {"all", "All other nodes."},
+    {"brokers", "The other brokers."},
+    {"controllers", "The nodes that vote in the quorum."},
+    {"cluster", "Brokers and controllers; clients still reach it."},
+    {"clients", "All clients."},
+};
+
 constexpr Word kProfiles[] = {
     {"full", "Each seed uses the whole budget."},
     {"swarm",
@@ -173,13 +194,25 @@ void describe_other_parameters(Visitor& v, Fault& fault) {
              .applies = groups,
              .applies_to = kinds_with(sim::kTakesGroups)},
             fault.one_way);
+  v.choice({.name = "cut_from",
+            .doc = "Instead of groups: the nodes that the fault's node cannot reach.",
+            .applies = groups,
+            .applies_to = kinds_with(sim::kTakesGroups)},
+           fault.cut_from, kCutFrom);
+  v.text({.name = "thread",
+          .doc = "A part of the thread's name, of which Linux keeps the first 15 characters.",
+          .applies = kind == FaultKind::kThreadPause,
+          .applies_to = "thread_pause",
+          .default_text = "any, except those of the JVM itself"},
+         fault.thread, Names::kAnything);
 }
 
 void describe_victims(Visitor& v, Fault& fault) {
   v.text({.name = "role",
           .doc = "Targets the node that has this role when the fault starts: \"controller\", "
                  "\"leader of orders-0\", \"coordinator of billing\" (a group or a "
-                 "transactional.id). The fault waits while no node has the role.",
+                 "transactional.id), \"follower of orders-0\", \"last follower of controller\". "
+                 "The fault waits while no node has the role.",
           .default_text = "one node"},
          fault.role, Names::kAnything);
   v.text({.name = "rack",
@@ -199,13 +232,15 @@ void describe_victims(Visitor& v, Fault& fault) {
        .applies_to = "kill, power_loss",
        .default_text = "\"any\" for three of four random faults, otherwise \"none\""},
       fault.place, Names::kAnything);
-  v.duration_or({.name = "within",
-                 .doc = "How long the fault waits for its place, before it strikes anywhere.",
-                 .applies = is_sudden,
-                 .applies_to = "kill, power_loss",
-                 .default_text = "10s for random faults, otherwise no limit",
-                 .is_default = !fault.within},
-                fault.within, "any", kTime);
+  v.choice({.name = "after", .doc = "Makes the fault wait, from its time, until this happens."},
+           fault.after, kTriggers);
+  v.duration({.name = "delay", .doc = "Time between `after` and the fault."}, fault.delay, kTime);
+  v.duration_or(
+      {.name = "within",
+       .doc = "How long the fault waits for `place` or `after`, before it strikes anyway.",
+       .default_text = "10s for the places of random faults, otherwise no limit",
+       .is_default = !fault.within},
+      fault.within, "any", kTime);
 }
 
 void describe_planned(Visitor& v, Fault& fault) {
@@ -223,6 +258,11 @@ void describe_planned(Visitor& v, Fault& fault) {
           .default_text = "the first broker"},
          fault.node, Names::kNode);
   describe_victims(v, fault);
+  v.integer({.name = "episode",
+             .doc = "Faults with the same number form an episode, which begins when the cluster "
+                    "has recovered from the one before. `at` then counts from that moment.",
+             .default_text = "none"},
+            fault.episode, {1, 1'000'000});
   v.integer({.name = "id",
              .doc = "Identifies the fault and its random draws, so that removing other faults does "
                     "not change it.",
@@ -305,6 +345,18 @@ void describe_faults(Visitor& v, Scenario& scenario) {
                 describe_planned, {.item = "fault", .count_max = 10'000});
   if (v.begin_object({.name = "random", .doc = "Faults that the seed draws."})) {
     describe_random(v, scenario);
+    v.end_object();
+  }
+  if (v.begin_object({.name = "episodes",
+                      .doc = "Rounds of faults that the seed draws, each followed by recovery and "
+                             "a judgement. They replace the timeline and until.time.",
+                      .shorthand = "count"})) {
+    v.integer({.name = "count", .doc = "Number of episodes in one run."}, scenario.faults.episodes,
+              {0, 1000});
+    v.integer({.name = "candidates",
+               .doc = "Faultline's own broker plays so many times more episodes first, and chooses "
+                      "those that break a promise or reach rare states."},
+              scenario.faults.candidates, {1, 1000});
     v.end_object();
   }
   v.end_object();

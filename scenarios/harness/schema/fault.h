@@ -4,6 +4,7 @@
 // ranges, and rejects parameters that a kind does not use.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -86,6 +87,13 @@ struct RandomFaults {
 struct Faults {
   std::vector<Fault> timeline;
   RandomFaults random;
+  int64_t episodes = 0;    // how many the seed draws, instead of the others (run/draw_episodes.h)
+  int64_t candidates = 1;  // for each of them, of which Faultline's own broker chooses one
+
+  bool has_episodes() const {
+    return episodes > 0 ||
+           std::ranges::any_of(timeline, [](const Fault& each) { return each.episode > 0; });
+  }
 };
 
 }  // namespace faultline::scenarios

@@ -50,7 +50,7 @@ void check_role(const Fault& fault, const Scenario& scenario, std::vector<Object
   if (!role)
     return found.push_back(
         {".role", fmt::format("\"{}\" is not a role", fault.role),
-         R"(roles: "controller", "leader of TOPIC-PARTITION", "coordinator of GROUP")"});
+         R"(roles: "controller", "leader of TOPIC-PARTITION", "coordinator of GROUP", "follower of TOPIC-PARTITION")"});
   const bool is_about_others = !fault.node.empty() || !fault.rack.empty() || !fault.groups.empty();
   if (is_about_others)
     found.push_back({".role", "cannot be combined with \"node\", \"rack\" or \"groups\"", {}});
@@ -83,6 +83,23 @@ void check_role(const Fault& fault, const Scenario& scenario, std::vector<Object
                      names.empty() ? "" : fmt::format("available: {}", fmt::join(names, ", "))});
 }
 
+void check_parameters(const Fault& fault, const Scenario& scenario, std::vector<Objection>& found) {
+  if (fault.cut_from != sim::CutFrom::kAll && (!fault.groups.empty() || !fault.rack.empty()))
+    found.push_back({".cut_from", R"(cannot be combined with "groups" or "rack")", {}});
+  if (fault.after != sim::Trigger::kNone && fault.waits_for_place())
+    found.push_back({".after", "cannot be combined with \"place\"", {}});
+  if (fault.after == sim::Trigger::kNone && fault.delay > Duration{})
+    found.push_back({".delay", "needs \"after\"", {}});
+  if (fault.kind != FaultKind::kThreadPause) return;
+  const auto client = std::ranges::find(scenario.clients, fault.node, &Client::id);
+  if (client == scenario.clients.end() ? scenario.cluster.has_own_brokers()
+                                       : client->type != ClientType::kApplication)
+    found.push_back(
+        {"",
+         "thread_pause needs a real program; Faultline's own brokers and clients have no threads",
+         "name an application as the \"node\", or use --brokers kafka"});
+}
+
 }  // namespace
 
 std::vector<Objection> objections_to(const Fault& fault, const Scenario& scenario) {
@@ -90,6 +107,7 @@ std::vector<Objection> objections_to(const Fault& fault, const Scenario& scenari
   std::vector<Objection> found;
   if (!fault.rack.empty()) check_rack(fault, cluster, found);
   if (!fault.role.empty()) check_role(fault, scenario, found);
+  check_parameters(fault, scenario, found);
   const bool are_apart = !cluster.controllers.empty() || !cluster.voters.empty();
   const std::vector<Broker> nodes = cluster.nodes();
   std::vector<std::string> voters;

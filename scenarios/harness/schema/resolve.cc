@@ -75,6 +75,7 @@ class Resolver {
   void place(const Fault& fault, const std::string& path);
   void parties(Fault& fault, const std::string& path);
   void random();
+  void episodes();
   void expectation();
 
  private:
@@ -372,9 +373,10 @@ void Resolver::place(const Fault& fault, const std::string& path) {
   const auto client = std::ranges::find(scenario_.clients, fault.node, &Client::id);
   const bool is_program =
       client != scenario_.clients.end() && client->type == ClientType::kApplication;
-  const bool may_wait = fault.waits_for_place() ||
+  const bool may_wait = fault.waits_for_place() || fault.after != sim::Trigger::kNone ||
                         (is_program && fault.place.empty() && path.starts_with("faults.random"));
-  if (fault.within && !may_wait) warning(path + ".within", "has no effect without a \"place\"");
+  if (fault.within && !may_wait)
+    warning(path + ".within", "has no effect without a \"place\" or \"after\"");
   if (!fault.waits_for_place()) return;
   if (!is_program)
     error(path + ".place", "only an application has places", "name one as the \"node\"");
@@ -410,7 +412,7 @@ void Resolver::planned(Fault& fault, const std::string& path) {
       error(path + ".peer", fmt::format("\"{}\" is at both ends of the connection", fault.peer));
     }
   }
-  if (fault.at_latest >= scenario_.time) {
+  if (fault.episode == 0 && fault.at_latest >= scenario_.time) {
     error(path + (places_.has(path + ".between") ? ".between" : ".at"),
           fmt::format("begins at {}, but faults are healed at {} (until.time)",
                       format_duration(fault.at_latest), format_duration(scenario_.time)));
@@ -456,6 +458,26 @@ void Resolver::random() {
           fmt::format("no time is left for random faults: they would start between {} and {}",
                       format_duration(random.from), format_duration(random.quiet_after)));
   }
+}
+
+void Resolver::episodes() {
+  const Faults& faults = scenario_.faults;
+  if (faults.episodes > 0) {
+    if (!faults.timeline.empty())
+      warning("faults.timeline", "is not played: the episodes replace it");
+    for (const FaultBudget& budget : faults.random.budget)
+      if (sim::traits(budget.fault.kind).harm == sim::FaultHarm::kAny)
+        warning(fmt::format("faults.random.budget.{}", to_string(budget.fault.kind)),
+                "is left out of episodes: its damage may outlast the recovery");
+    return;
+  }
+  if (!faults.has_episodes()) return;
+  if (!faults.random.budget.empty())
+    error("faults.random.budget", "cannot be combined with a timeline of episodes");
+  for (size_t i = 0; i < faults.timeline.size(); ++i)
+    if (faults.timeline[i].episode == 0)
+      error(fmt::format("faults.timeline[{}]", i),
+            "needs an \"episode\", because other faults have one");
 }
 
 void Resolver::expectation() {
@@ -510,6 +532,7 @@ void resolve(Scenario& scenario, const std::string& file_name, const Places& pla
     resolver.planned(scenario.faults.timeline[i], fmt::format("faults.timeline[{}]", i));
   resolver.fault_ids();
   resolver.random();
+  resolver.episodes();
   resolve_security(scenario, places, report);
   resolve_operations(scenario, places, report);
   resolve_errors(scenario, places, report);

@@ -15,19 +15,20 @@ constexpr int64_t kReadsMax = 1000;  // after that many reads, other threads get
 
 // Reads advance the guest's clock, which must not run far ahead of the simulated one: that one may
 // be standing still. Beyond a limit, reads take no time.
-void GuestClock::show(ClockPage* page) const {
+void GuestClock::show(ClockPage* page, bool holds_reads) {
+  reads_granted_ = holds_reads ? 0 : kReadsMax;
   if (page == nullptr) return;
   const Duration ahead = now() - env_.clock.now();
   *page = {.monotonic_ns = monotonic_ns(),
            .wall_ns = env_.clock.wall_now().ns,
            .price_ns = ahead.ns < kReadsMax * kReadPriceNs ? kReadPriceNs : 0,
-           .reads_left = kReadsMax};
+           .reads_left = reads_granted_};
 }
 
 Duration GuestClock::take_back(const ClockPage* page) {
   if (page == nullptr) return {};
   told_ns_ = page->monotonic_ns;
-  return nanoseconds((kReadsMax - page->reads_left) * kReadPriceNs);
+  return nanoseconds((reads_granted_ - page->reads_left) * kReadPriceNs);
 }
 
 int64_t GuestClock::monotonic_ns() const {

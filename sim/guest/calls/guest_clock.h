@@ -16,7 +16,8 @@ class GuestClock {
   explicit GuestClock(Env& env) : env_(env) {}
 
   // Writes the time to the page, before a thread runs.
-  void show(ClockPage* page) const;
+  // `holds_reads`: each read is a system call.
+  void show(ClockPage* page, bool holds_reads);
   // Reads the time back from the page, after the thread has run. Returns how long it spent reading
   // clocks.
   Duration take_back(const ClockPage* page);
@@ -37,6 +38,7 @@ class GuestClock {
   static constexpr Duration kBooted = seconds(1000);
 
   Env& env_;
+  int64_t reads_granted_ = 0;
   int64_t told_ns_ = kBooted.ns;
 };
 

@@ -79,6 +79,13 @@ TEST_F(KafkaSoftware, uses_an_archive_of_its_classes_once_there_is_one) {
   EXPECT_EQ(found->bootstrap, "features\n");
 }
 
+TEST_F(KafkaSoftware, no_release_takes_the_place_of_a_build_in_kafka_home) {
+  EXPECT_THAT(prepare_release("").error().detail, HasSubstr("KAFKA_HOME is"));
+  install("9.9.0-SNAPSHOT-sources", "jar");
+  install("9.9.0-SNAPSHOT", "jar");
+  EXPECT_THAT(prepare_release("").value_or(""), HasSubstr("kafka-9.9.0-SNAPSHOT-java"));
+}
+
 TEST_F(KafkaSoftware, starts_without_an_archive) {
   install("9.2", "jar");
   const Result<BrokerSoftware> found = find_guest_software("kafka-9.2");

@@ -9,3 +9,4 @@ faultline_test(
   LABELS sim)
 
 faultline_test(request_errors_test SRCS request_errors_test.cc DEPS faultline_scenarios LABELS sim)
+faultline_test(episodes_test SRCS episodes_test.cc DEPS faultline_scenarios LABELS sim)

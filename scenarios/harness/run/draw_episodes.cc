@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/run/draw_episodes.h"
+
+#include <algorithm>
+#include <bit>
+
+#include <fmt/format.h>
+
+#include "scenarios/harness/run/budget.h"
+#include "scenarios/harness/run/quorum_facts.h"
+#include "scenarios/harness/schema/config.h"
+
+namespace faultline::scenarios {
+
+namespace {
+
+constexpr int64_t kFaultsOfEpisode = 4;
+constexpr Ratio kWithRestarts{1, 4};  // a JVM costs as much to start as three other episodes
+
+// What an episode is about.
+struct EpisodeFocus {
+  std::string role;
+  std::string followed;                        // continues "follower of"; empty if there are none
+  const Client* client = nullptr;              // one that depends on it
+  sim::Trigger trigger = sim::Trigger::kNone;  // the moment at which it does
+};
+
+class EpisodeDrawer {
+ public:
+  EpisodeDrawer(const Scenario& scenario, uint64_t seed, int64_t number)
+      : scenario_(scenario),
+        number_(number),
+        draws_(seed, stream_id("fault.episode"), static_cast<uint64_t>(number)),
+        session_(milliseconds(
+            std::min<int64_t>(broker_integer(scenario, "broker.session.timeout.ms"), 60'000))) {
+    for (const FaultBudget& each : scenario.faults.random.budget)
+      if (sim::traits(each.fault.kind).harm != sim::FaultHarm::kAny)
+        budget_.insert(budget_.end(), static_cast<size_t>(each.count), &each.fault);
+  }
+
+  std::vector<Fault> draw() {
+    const EpisodeFocus focus = draw_focus();
+    const bool restarts = draws_.chance(kWithRestarts);
+    const int64_t count = draws_.between(1, kFaultsOfEpisode);
+    std::vector<Fault> faults;
+    Duration at;
+    for (int64_t i = 0; i < count; ++i) {
+      Fault fault = budget_.empty() ? draw_kind(restarts && draws_.chance({2, 3})) : *pick(budget_);
+      fault.episode = number_;
+      fault.id = (number_ - 1) * kFaultsOfEpisode + i + 1;
+      if (fault.node.empty() && fault.rack.empty() && fault.role.empty() && fault.groups.empty())
+        aim(fault, draws_.chance({4, 5}) ? focus : draw_focus());
+      if (fault.node.empty() && fault.rack.empty() && fault.role.empty())
+        fault.node = fault.groups.front().front();
+      if (i > 0) at = at + draw_gap();
+      fault.at = fault.at_latest = at;
+      if (fault.after == sim::Trigger::kNone && fault.place.empty() && draws_.chance({1, 2}))
+        draw_trigger(fault, focus, i > 0);
+      if (is_in_budget(faults, fault)) faults.push_back(std::move(fault));
+    }
+    draw_lengths(faults);
+    return faults;
+  }
+
+ private:
+  template <class Items>
+  auto pick(const Items& items) -> decltype(items[0]) {
+    return items[draws_.below(std::size(items))];
+  }
+  Duration sessions(int64_t least_percent, int64_t most_percent) {
+    return milliseconds(
+        std::max<int64_t>(1, session_.to_ms() * draws_.between(least_percent, most_percent) / 100));
+  }
+
+  EpisodeFocus draw_focus() {
+    const Cluster& cluster = scenario_.cluster;
+    if (scenario_.clients.empty() || draws_.chance({1, 5}))
+      return {"controller", controllers_of(scenario_).size() > 1 ? "controller" : ""};
+    const Client& client = pick(scenario_.clients);
+    std::vector<EpisodeFocus> all;
+    for (const auto& [key, trigger] : {std::pair("group.id", sim::Trigger::kOffsetCommit),
+                                       std::pair("transactional.id", sim::Trigger::kEndTxn)}) {
+      const auto id = client.config.find(key);
+      if (id == client.config.end() || id->second.empty()) continue;
+      const std::string role = "coordinator of " + id->second;
+      all.insert(all.end(), 2, {role, cluster.brokers.size() > 1 ? role : "", &client, trigger});
+    }
+    if (!scenario_.topics.empty()) {
+      const std::string& name =
+          client.topics.empty() ? pick(scenario_.topics).name : pick(client.topics);
+      const Topic& topic = *std::ranges::find(scenario_.topics, name, &Topic::name);
+      const std::string partition =
+          fmt::format("{}-{}", name, draws_.between(0, topic.partitions - 1));
+      all.push_back({"leader of " + partition, topic.replication > 1 ? partition : "", &client});
+    }
+    return all.empty() ? EpisodeFocus{"controller", "", &client} : pick(all);
+  }
+
+  Fault draw_kind(bool restarts) {
+    using enum FaultKind;
+    using enum sim::CutFrom;
+    constexpr FaultKind kRestarts[] = {kKill, kKill, kStop, kPowerLoss};
+    constexpr FaultKind kOthers[] = {kPartition,       kPartition,      kPartition,   kPartition,
+                                     kPartition,       kPause,          kPause,       kThreadPause,
+                                     kThreadPause,     kThreadPause,    kThreadPause, kLinkStall,
+                                     kConnectionStall, kConnectionReset};
+    constexpr sim::CutFrom kCuts[] = {kAll, kAll, kBrokers, kBrokers, kControllers, kCluster};
+    Fault fault;
+    fault.kind = restarts ? pick(kRestarts) : pick(kOthers);
+    if (fault.kind == kPartition) {
+      fault.cut_from = scenario_.cluster.is_alone() ? kAll : pick(kCuts);
+      fault.one_way = draws_.chance({1, 6});
+    }
+    if (fault.kind == kLinkStall || fault.kind == kConnectionStall)
+      fault.direction = static_cast<sim::LinkDirection>(draws_.below(3));
+    return fault;
+  }
+
+  void aim(Fault& fault, const EpisodeFocus& focus) {
+    const Client* const client = focus.client;
+    bool has_threads = !scenario_.cluster.has_own_brokers();
+    if (budget_.empty() && client != nullptr && client->type != ClientType::kScript &&
+        draws_.chance({1, 6})) {
+      fault.node = client->id;
+      has_threads = client->type == ClientType::kApplication;
+      if (fault.kind == FaultKind::kPowerLoss || fault.kind == FaultKind::kStop)
+        fault.kind = FaultKind::kKill;
+      fault.cut_from = sim::CutFrom::kAll;
+    } else if (scenario_.cluster.is_alone()) {
+      fault.node = scenario_.cluster.brokers.front().id;
+    } else if (!focus.followed.empty() && draws_.chance({2, 5})) {
+      fault.role = (draws_.chance({1, 2}) ? "follower of " : "last follower of ") + focus.followed;
+    } else {
+      fault.role = focus.role;
+    }
+    if (fault.kind == FaultKind::kThreadPause && !has_threads) fault.kind = FaultKind::kPause;
+  }
+
+  // The next fault comes at once, before the cluster has noticed the last one, or after that.
+  Duration draw_gap() {
+    const uint64_t which = draws_.below(3);
+    return which == 0 ? Duration{} : which == 1 ? sessions(1, 60) : sessions(100, 150);
+  }
+
+  void draw_trigger(Fault& fault, const EpisodeFocus& focus, bool follows_fault) {
+    using enum sim::Trigger;
+    constexpr sim::Trigger kReactions[] = {kNewLeader, kNewLeader, kNewLeader, kFewerInSync,
+                                           kMoreInSync};
+    fault.after = focus.trigger;
+    if (follows_fault && !scenario_.cluster.is_alone() &&
+        (fault.after == kNone || draws_.chance({2, 3})))
+      fault.after = focus.followed == "controller" && draws_.chance({1, 2}) ? kNewController
+                                                                            : pick(kReactions);
+    if (fault.after == kNone) return;
+    fault.within = session_ * 3 / 2;
+    if (draws_.chance({3, 4})) fault.delay = draw_length(draws_, microseconds(200), seconds(1));
+  }
+
+  // A fault that can destroy records shares its episode with no other one that costs a copy.
+  bool is_in_budget(const std::vector<Fault>& earlier, const Fault& fault) const {
+    return std::ranges::none_of(earlier, [&](const Fault& other) {
+      const bool destroys =
+          is_destructive(scenario_, fault.kind) || is_destructive(scenario_, other.kind);
+      return costs_a_copy(scenario_, fault.kind, destroys) &&
+             costs_a_copy(scenario_, other.kind, destroys);
+    });
+  }
+
+  // In half of the episodes, all faults last until the cluster has noticed the last one. Lengths
+  // that the budget names are kept.
+  void draw_lengths(std::vector<Fault>& faults) {
+    const Fault standard;
+    const bool end_together = draws_.chance({1, 2});
+    const Duration end = faults.back().at + sessions(130, 220);
+    for (Fault& fault : faults) {
+      Duration length = end - fault.at;
+      if (fault.kind == FaultKind::kThreadPause && !budget_.empty())
+        length = fault.duration = draw_length(draws_, milliseconds(1), fault.duration);
+      else if (!end_together)
+        length = draws_.chance({1, 2}) ? draw_length(draws_, milliseconds(5), session_)
+                                       : sessions(110, 200);
+      const uint32_t takes = sim::traits(fault.kind).parameters;
+      if ((takes & sim::kTakesFor) != 0 && fault.duration == standard.duration)
+        fault.duration = length;
+      if ((takes & sim::kTakesRestartAfter) != 0 && fault.restart_after == standard.restart_after)
+        fault.restart_after = length;
+    }
+  }
+
+  const Scenario& scenario_;
+  const int64_t number_;
+  Draws draws_;
+  const Duration session_;
+  std::vector<const Fault*> budget_;  // each kind as often as its count says
+};
+
+}  // namespace
+
+std::vector<Fault> draw_episode(const Scenario& scenario, uint64_t seed, int64_t number) {
+  return EpisodeDrawer(scenario, seed, number).draw();
+}
+
+Duration draw_length(Draws& draws, Duration least, Duration most) {
+  const int64_t units = most.ns / least.ns;
+  if (units <= 1) return most;
+  const int64_t top =
+      units >>
+      draws.between(0, static_cast<int64_t>(std::bit_width(static_cast<uint64_t>(units))) - 1);
+  return least * draws.between(top / 2 + 1, top);
+}
+
+}  // namespace faultline::scenarios

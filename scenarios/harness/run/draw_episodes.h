@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Draws episodes: a few overlapping faults around one leader, coordinator or controller. They name
+// roles and triggers, so they mean the same on both kinds of broker.
+#pragma once
+
+#include <vector>
+
+#include "broker/base/prng.h"
+#include "scenarios/harness/schema/scenario.h"
+
+namespace faultline::scenarios {
+
+// Returns the faults of the episode with this number, from 1. If the scenario has a budget of
+// random faults, they are of its kinds.
+std::vector<Fault> draw_episode(const Scenario& scenario, uint64_t seed, int64_t number);
+
+// Returns a time of which each order of magnitude is about equally likely.
+Duration draw_length(Draws& draws, Duration least, Duration most);
+
+}  // namespace faultline::scenarios

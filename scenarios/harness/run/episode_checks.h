@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// EpisodeChecks: judges the recovery after each episode (Ep1) and the exceptions of real brokers
+// (Ep2). Without episodes, Ep2 is judged only if the scenario names it.
+#pragma once
+
+#include <map>
+#include <span>
+#include <vector>
+
+#include "model/check/suite.h"
+#include "scenarios/harness/run/java_exceptions.h"
+#include "scenarios/harness/schema/scenario.h"
+
+namespace faultline::scenarios {
+
+struct PlayedEpisode {
+  int64_t number = 0;
+  EventId began = 0;
+  int64_t began_ns = 0;
+  Duration length{};  // with its recovery
+  Duration recovery{};
+};
+
+// Returns the episode in which a finding was detected. If that was after the last one, returns that
+// of its first evidence. Returns 0 for the time before the first.
+int64_t episode_of(std::span<const PlayedEpisode> episodes, const check::Finding& finding);
+
+class EpisodeChecks final : public sim::EventObserver {
+ public:
+  explicit EpisodeChecks(const Scenario& scenario);
+  void on_event(const sim::EventView& event) override;
+  // Returns the report with both properties. Call it once, after the last event.
+  check::CheckReport added_to(check::CheckReport report);
+  const std::vector<PlayedEpisode>& episodes() const { return episodes_; }
+
+ private:
+  struct Output {
+    std::string name;
+    ExceptionReader reader{};
+    EventHeader last{};  // of the latest line
+  };
+  void read(Output& output, std::string_view line);
+
+  const std::vector<std::string> expected_;
+  std::map<int32_t, Output> outputs_;  // by node; empty if Ep2 is not judged
+  std::vector<PlayedEpisode> episodes_;
+  check::PropertyResult recoveries_;
+  check::PropertyResult exceptions_;
+};
+
+}  // namespace faultline::scenarios

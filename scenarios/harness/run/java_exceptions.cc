@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/run/java_exceptions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace faultline::scenarios {
+
+namespace {
+
+constexpr std::string_view kExpectedTypes[] = {"java.io.",
+                                               "java.net.",
+                                               "java.nio.channels.",
+                                               "java.lang.InterruptedException",
+                                               "java.util.concurrent.CancellationException",
+                                               "java.util.concurrent.RejectedExecutionException",
+                                               "java.util.concurrent.TimeoutException",
+                                               "org.apache.kafka.common.errors.",
+                                               "org.apache.kafka.raft.errors.NotLeaderException"};
+
+// Returns the class that the line begins with, if it is that of an exception.
+std::string_view exception_type(std::string_view line) {
+  const std::string_view word = line.substr(0, line.find(':'));
+  const bool is_class = word.contains('.') && word.find_first_of(" \t") == word.npos;
+  return is_class && (word.ends_with("Exception") || word.ends_with("Error")) ? word : "";
+}
+
+}  // namespace
+
+std::string JavaException::key() const {
+  const std::string method = frame.substr(0, frame.find('('));
+  return type.substr(type.rfind('.') + 1) + " in " +
+         method.substr(method.rfind('.', method.rfind('.') - 1) + 1);
+}
+
+bool JavaException::is_expected() const {
+  return !type.ends_with(".UnknownServerException") &&
+         std::ranges::any_of(kExpectedTypes, [&](auto each) { return type.starts_with(each); });
+}
+
+std::optional<JavaException> ExceptionReader::read(std::string_view line) {
+  constexpr std::string_view kCause = "Caused by: ";
+  constexpr std::string_view kAt = "\tat ";
+  if (line.starts_with('\t')) {
+    has_stack_ = is_reading();
+    if (!wants_frame_ || !line.starts_with(kAt)) return std::nullopt;
+    line.remove_prefix(kAt.size());
+    wants_frame_ = !line.starts_with("kafka.") && !line.starts_with("org.apache.kafka.");
+    if (!wants_frame_ || latest_.frame.empty()) latest_.frame = line.substr(0, line.find(')') + 1);
+    return std::nullopt;
+  }
+  const bool is_cause = line.starts_with(kCause);
+  if (is_cause) line.remove_prefix(kCause.size());
+  if (line.starts_with("Exception in thread \"")) line.remove_prefix(line.find("\" ") + 2);
+  std::optional<JavaException> complete;
+  if (std::exchange(has_stack_, false) && !is_cause) {
+    complete = std::exchange(latest_, {});
+    wants_frame_ = false;
+  }
+  if (const std::string_view type = exception_type(line); !type.empty()) {
+    latest_.type = type;
+    latest_.message = line.substr(std::min(line.size(), type.size() + 2));
+    wants_frame_ = true;
+  }
+  return complete;
+}
+
+}  // namespace faultline::scenarios

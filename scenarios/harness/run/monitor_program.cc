@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/run/monitor_program.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "broker/base/in_order.h"
+#include "broker/env/scope.h"
+#include "broker/history/commits.h"
+#include "broker/rpc/peer.h"
+#include "broker/wire/messages/describe_quorum.h"
+#include "broker/wire/messages/elect_leaders.h"
+#include "broker/wire/messages/metadata.h"
+#include "broker/wire/messages/offset_fetch.h"
+
+namespace faultline::scenarios {
+
+namespace {
+
+class MonitorProgram final : public sim::Program {
+ public:
+  MonitorProgram(Env& env, const Scenario& scenario, client::ConnectionConfig config,
+                 MonitorSignals& signals)
+      : env_(env),
+        scenario_(scenario),
+        nodes_(scenario.cluster.nodes()),
+        signals_(signals),
+        config_(std::move(config)),
+        scope_(env.executor) {
+    config_.request_timeout = seconds(1) + scenario.cluster.network.latency.p99 * 20;
+    for (const Endpoint& broker : config_.bootstrap_servers)
+      brokers_.push_back(std::make_unique<rpc::Peer>(env, config_, broker));
+  }
+
+  Task<void> run() override {
+    std::set<std::string> groups;
+    for (const Client& client : scenario_.clients)
+      if (const auto id = client.config.find("group.id");
+          id != client.config.end() && !id->second.empty() &&
+          client.type != ClientType::kShareConsumer && groups.insert(id->second).second)
+        scope_.spawn(watch_offsets(id->second));
+    while (true) {
+      const Result<void> slept = co_await env_.sleep(kLookEvery);
+      if (!slept) co_return;
+      if (!signals_.is_asked) continue;
+      Unhealed health = co_await ask_brokers();
+      if (health.rule.empty()) health = co_await ask_quorum();
+      if (health.rule.empty() && signals_.wants_preferred && !signals_.has_preferred) {
+        const auto elected = co_await brokers_.front()->call(wire::ElectLeadersRequest());
+        (void)elected;  // the next look shows it
+        health = {"preferred leaders can be elected", "other replicas still lead"};
+      }
+      signals_.health = std::move(health);
+      signals_.is_asked = false;
+    }
+  }
+
+ private:
+  using Error = wire::KafkaError;
+  using Epochs = std::map<TopicPartition, LeaderEpoch>;
+  static constexpr uint64_t kNumber = 1;  // of the monitor in events
+  static constexpr Duration kLookEvery = milliseconds(250);
+  static constexpr int kOneGroupVersion = 7;  // of OffsetFetch
+
+  std::string name_of(int32_t node) const {
+    return node >= 1 && node <= std::ssize(nodes_) ? nodes_[static_cast<size_t>(node) - 1].id
+                                                   : std::to_string(node);
+  }
+
+  Unhealed judge(const std::string& broker, const wire::MetadataResponse& known, Epochs& epochs) {
+    for (int32_t id = 1; id <= std::ssize(brokers_); ++id)
+      if (std::ranges::count(known.brokers, id, &wire::MetadataResponse::Broker::node_id) == 0)
+        return {"all brokers are in the cluster",
+                fmt::format("{} does not list {}", broker, name_of(id))};
+    for (const auto& topic : known.topics)
+      for (const auto& each : topic.partitions) {
+        const TopicPartition id{topic.name.value_or(""), each.partition_index};
+        const auto says = [&](const std::string& what) {
+          return fmt::format("{} reports that {}-{} {}", broker, id.topic, id.partition, what);
+        };
+        if (each.leader_id < 0 || each.replica_nodes.empty())
+          return {"all partitions have a leader", says("has none")};
+        for (const int32_t replica : each.replica_nodes)
+          if (std::ranges::count(each.isr_nodes, replica) == 0)
+            return {"all replicas are in sync", says("lacks " + name_of(replica))};
+        if (epochs.emplace(id, each.leader_epoch).first->second != each.leader_epoch)
+          return {"all brokers have the same metadata",
+                  says(fmt::format("has epoch {}, not {}", each.leader_epoch, epochs[id]))};
+        signals_.has_preferred &= each.leader_id == each.replica_nodes.front();
+      }
+    return {};
+  }
+
+  Task<Unhealed> ask_brokers() {
+    Epochs epochs;
+    Unhealed health;
+    signals_.has_preferred = true;
+    for (size_t i = 0; i < brokers_.size() && health.rule.empty(); ++i) {
+      const auto known = co_await brokers_[i]->call(wire::MetadataRequest());
+      health = known ? judge(nodes_[i].id, *known, epochs)
+                     : Unhealed{"all brokers respond", nodes_[i].id + " does not"};
+    }
+    co_return health;
+  }
+
+  // A voter may lag by the few records that are on their way.
+  Task<Unhealed> ask_quorum() {
+    constexpr int64_t kLagMax = 2;
+    Unhealed health;
+    if (scenario_.cluster.is_alone()) co_return health;
+    wire::DescribeQuorumRequest request;
+    request.topics.push_back({"__cluster_metadata", {{0}}});
+    const auto known = co_await brokers_.front()->call(std::move(request));
+    if (!known || known->topics.empty() || known->topics[0].partitions.empty() ||
+        known->topics[0].partitions[0].error_code != Error::kNone) {
+      health = {"the controllers have a leader", nodes_.front().id + " reaches none"};
+      co_return health;
+    }
+    const auto& quorum = known->topics[0].partitions[0];
+    for (const auto& voter : quorum.current_voters)
+      if (voter.log_end_offset + kLagMax < quorum.high_watermark)
+        health = {"all controllers catch up",
+                  fmt::format("{} is at offset {} of {}", name_of(voter.replica_id),
+                              voter.log_end_offset, quorum.high_watermark)};
+    co_return health;
+  }
+
+  Task<void> watch_offsets(std::string group) {
+    while (true) {
+      const Result<void> slept = co_await env_.sleep(kLookEvery * 2);
+      if (!slept) co_return;
+      for (int32_t node = 1; node <= std::ssize(brokers_); ++node)
+        if (signals_.is_coordinator(group, node)) co_await read_offsets(group, node);
+    }
+  }
+
+  Task<void> read_offsets(std::string group, int32_t node) {
+    wire::OffsetFetchRequest request;
+    request.group_id = group;
+    request.require_stable = true;
+    history::CommittedFound found{.group = group, .asked = 0, .offsets = {}};
+    found.asked = emit(env_.probe, kNumber, history::CommittedAsked{.group = group});
+    const auto known = co_await brokers_[static_cast<size_t>(node) - 1]->call(std::move(request),
+                                                                              kOneGroupVersion);
+    if (known && known->error_code == Error::kNone && signals_.is_coordinator(group, node))
+      for (const auto& topic : known->topics)
+        for (const auto& each : topic.partitions)
+          if (each.error_code == Error::kNone)
+            found.offsets.push_back({topic.name, each.partition_index, each.committed_offset});
+    emit(env_.probe, kNumber, found);
+  }
+
+  Env& env_;
+  const Scenario& scenario_;
+  const std::vector<Broker> nodes_;
+  MonitorSignals& signals_;
+  client::ConnectionConfig config_;
+  InOrder<std::vector<std::unique_ptr<rpc::Peer>>> brokers_;
+  Scope scope_;  // last member: its tasks use the others
+};
+
+}  // namespace
+
+std::unique_ptr<sim::Program> make_monitor_program(Env& env, const Scenario& scenario,
+                                                   client::ConnectionConfig config,
+                                                   MonitorSignals& signals) {
+  return std::make_unique<MonitorProgram>(env, scenario, std::move(config), signals);
+}
+
+}  // namespace faultline::scenarios
