@@ -49,6 +49,9 @@ def play(faultline: pathlib.Path, ticket: str, release: str, folder: pathlib.Pat
     done = subprocess.run([faultline, "run", f"tests/kafka/known_bugs/{ticket}.json", "--brokers", f"kafka-{release}", "--allow-commands",
                            "--app-output", log], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=900)
     log.with_suffix(".txt").write_text(done.stdout, encoding="utf-8")
+    if re.search("was not found; |no `java`|needs Linux|SYS_PTRACE", done.stdout):
+        print("skipped:", done.stdout)
+        sys.exit(77)
     if not re.search(r"(?m)^LOST ", done.stdout) or re.search(r"(?m)^  stopped ", done.stdout):
         sys.exit(f"KAFKA-{ticket} was not played on {release}:\n{done.stdout}")
     return done.stdout + log.read_text(encoding="utf-8", errors="replace")
