@@ -35,9 +35,10 @@ struct Story {
   std::string_view about_scenario;
 };
 
+// The story is about the loss, so it leaves out the wait for the old session.
 std::string alone_text(bool flushes) {
   return fmt::format(R"({{
-  "version": 1, "name": "demo{0}", "rules": "kafka-4.4",
+  "version": 1, "name": "demo{0}", "rules": "kafka-4.4", "rules_on": ["restart_alone_at_once"],
   "cluster": {{ "brokers": ["b1"] }},
   "topics": {{ "orders": {{ "partitions": 1{1} }} }},
   "clients": [

@@ -43,7 +43,7 @@ void ActiveController::begin_epoch() {
   active_since_ = env_.clock.now();
   sessions_.clear();
   heard_.clear();
-  if (metadata_.is_alone()) return;
+  if (metadata_.is_alone() && config_.rules.restart_alone_at_once) return;
   for (const auto& [id, broker] : metadata_.image().brokers) {
     if (broker.is_fenced) continue;
     sessions_[id] = {env_.clock.now(), -1, -1};
@@ -66,6 +66,8 @@ Task<wire::BrokerRegistrationResponse> ActiveController::handle(
   const Result<Mutex::Guard> guard = co_await deciding_.lock();
   if (!guard || !metadata_.is_active()) co_return refusal;
   begin_epoch();
+  // A single node shuts down without telling its controller.
+  if (metadata_.is_alone() && request.previous_broker_epoch >= 0) heard_.erase(request.broker_id);
   const auto heard = heard_.find(request.broker_id);
   const bool has_session =
       heard != heard_.end() && env_.clock.now() - heard->second < config_.session_timeout;

@@ -299,6 +299,13 @@ void ReplicaSet::fetched(Partition& partition, Fetched fetched, Offset log_start
   if (partition.leads) end_rest(partition.progress[fetched.replica], fetched.replica);
   step(partition, fetched);
   if (!partition.leads) return;
+  // The wait for a failed disk ends on time, not at the next periodic check.
+  for (const Follower& each : partition.leader.followers)
+    if (!config_.rules.commit_without_failed_disk && each.keeps_up &&
+        !std::ranges::binary_search(partition.leader.isr, each.id) &&
+        has_lost_disk(metadata_.image(), partition.id, each.id) &&
+        env_.clock.now() - partition.progress[each.id].kept_up > config_.lag_max)
+      step(partition, FollowerLags{each.id});
   Progress& progress = partition.progress[fetched.replica];
   progress.asked = env_.clock.now();
   const bool has_cut = std::exchange(progress.log_start, log_start) != log_start;
@@ -380,7 +387,8 @@ void ReplicaSet::check_lag(Partition& partition) {
     const bool is_late = !has_all && env_.clock.now() - kept_up > config_.lag_max;
     const bool is_gone =
         !is_in_sync && (!may_join(metadata_.image(), follower.id, follower.broker_epoch) ||
-                        has_lost_disk(metadata_.image(), partition.id, follower.id));
+                        (config_.rules.commit_without_failed_disk &&
+                         has_lost_disk(metadata_.image(), partition.id, follower.id)));
     const bool is_waited_for = is_in_sync || follower.keeps_up;
     if (is_waited_for && (is_late || is_gone)) step(partition, FollowerLags{follower.id});
   }

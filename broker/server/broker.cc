@@ -186,7 +186,9 @@ void Broker::start_background() {
   // only once, soon after startup, so flush.ms of a topic has no effect there either.
   const auto of_logs = [this](Duration interval, Chore chore) -> Entry {
     constexpr Duration kDelay = seconds(30);  // Kafka's
-    return {settings_.log_tasks_delay.value_or(std::min(kDelay, interval)), interval, chore};
+    const Duration usual =
+        config_.cluster_rules.start_log_tasks_early ? std::min(kDelay, interval) : kDelay;
+    return {settings_.log_tasks_delay.value_or(usual), interval, chore};
   };
   std::vector<Entry> chores = {
       of_logs(settings_.flush_check_interval, &Broker::for_logs<&log::LogManager::flush_due>),

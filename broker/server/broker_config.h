@@ -72,6 +72,8 @@ struct ClusterRules {
   replication::ReplicationRules replication;
   groups::CoordinatorRules groups;
   share::ShareRules share;
+  // Unless log.initial.task.delay.ms is set, periodic tasks of logs begin within their interval.
+  bool start_log_tasks_early = true;
 };
 
 // Written to meta.properties in a directory that replaced a lost one.

@@ -48,7 +48,7 @@ struct BrokerSettings {
   int64_t connections_max = INT32_MAX;
   int64_t connections_per_host_max = INT32_MAX;
   Duration connection_idle_max = milliseconds(600'000);  // not positive: no limit
-  // log.initial.task.delay.ms; none: the first run waits no longer than the following ones.
+  // log.initial.task.delay.ms; none: see ClusterRules::start_log_tasks_early.
   std::optional<Duration> log_tasks_delay;
   Duration retention_check_interval = milliseconds(300'000);
   Duration flush_check_interval = milliseconds(INT32_MAX);  // log.flush.scheduler.interval.ms

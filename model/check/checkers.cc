@@ -4,6 +4,7 @@
 
 #include "model/check/election_checks.h"
 #include "model/check/group_checks.h"
+#include "model/check/internal_losses.h"
 #include "model/check/leader_reads.h"
 #include "model/check/replica_checks.h"
 #include "model/check/service_checks.h"
@@ -93,7 +94,12 @@ std::unique_ptr<Checker> make_with_transactions(EventBus& bus, const Sources& so
   return kMake(bus, sources.transactions);
 }
 
+std::unique_ptr<Checker> make_internal_losses(EventBus& bus, const Sources&) {
+  return subscribed<InternalLosses>(bus, bus);
+}
+
 constexpr Row kRows[] = {
+    {"", kAlways, make_internal_losses},
     {"I7", kAlways, make<make_offsets_checker>},
     // In a cluster, LeaderReads judges R1: a new leader learns what is committed a little later
     // than the clients of the old one.

@@ -95,12 +95,19 @@ void ShareChecks::on(const Moment& moment, const history::ShareEnded& event) {
   }
 }
 
-// Our leaders acquire only offsets of batches that they have read, even in a compacted log.
+// Kafka also acquires the gaps between the batches of a compacted log. Our leaders do not.
+void ShareChecks::on(const Moment&, const history::LogCompacted& event) {
+  if (!has_real_brokers_) return;
+  Offset& end = compacted_ends_[{event.topic, event.partition}];
+  end = std::max(end, event.end_offset);
+}
+
 void ShareChecks::on(const Moment& moment, const history::ShareHeard& event) {
   const TopicPartition id{event.topic, event.partition};
   const auto known = queues_.find({event.group, id});
   if (known == queues_.end()) return;  // real brokers emit no events
   if (event.what == history::ShareHeard::kMissing) {
+    if (event.end <= compacted_ends_[id]) return;
     ends_.violated(about_record(moment, event.group, id, event.start, "acquired-record-sent",
                                 "a worker has acquired it, but the response does not contain it"));
     return;

@@ -24,6 +24,8 @@ class ShareChecks final : public Checker {
   void on(const Moment& moment, const history::ShareEnded& event);
   void on(const Moment& moment, const history::ShareHeard& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
+  void on(const Moment&, const history::BrokerStarted&) { has_real_brokers_ = true; }
+  void on(const Moment& moment, const history::LogCompacted& event);
   void on(const Moment& moment, const history::LeaderBegan& event);
   void on(const Moment& moment, const history::NodeStarted& event);
   void on(const Moment& moment, const history::NodeCrashed& event);
@@ -71,6 +73,8 @@ class ShareChecks final : public Checker {
   std::map<TopicPartition, Offset> acked_;  // until the last fault was healed
   int64_t tail_ns_ = INT64_MAX;             // when the last fault was healed
   int64_t bound_ns_ = 0;
+  bool has_real_brokers_ = false;
+  std::map<TopicPartition, Offset> compacted_ends_;  // of real brokers only
   Judge one_holder_{"Sg1"};
   Judge finished_{"Sg2"};
   Judge limit_{"Sg3"};

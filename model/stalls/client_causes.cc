@@ -124,7 +124,20 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
     if (Cause cause = causes_.of_coordinator(kTransactionsTopic, id, client)) return cause;
   if (waiting.partition != nullptr && now_ns_ - waiting.since_ns <= setup.linger_ns)
     return client_waits(setup, "a fuller batch", "linger.ms", setup.linger_ns);
-  return of_connections(waiting, client);
+  Cause cause = of_connections(waiting, client);
+  if (cause || !waiting.needs_copies) return cause;
+  // Kafka's leaders wait for such a follower even after it has left the in-sync replicas.
+  for (const SeenFault& each : reach_.faults())
+    if (each.what == "disk_death" && each.lasts() && !causes_.is_away(each.node) &&
+        now_ns_ - each.begun_ns <= setup_.lag_ns * 3 / 2)
+      return {Cause::kDisk,
+              fmt::format(
+                  "a disk of {} had died, and the leader waited for replica.lag.time.max.ms ({})",
+                  causes_.names({each.node}), length_text(setup_.lag_ns)),
+              "replica.lag.time.max.ms",
+              each.event,
+              {each.node}};
+  return {};
 }
 
 Cause ClientCauses::of_reads(const Waiting& waiting) const {

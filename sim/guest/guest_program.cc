@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -32,6 +33,9 @@ constexpr int kFirstSignal = 128;
 // would take a million calls.
 constexpr int kIdleLooksFree = 10;
 constexpr int kIdleLooksMax = 20;  // from then on, each poll takes a millisecond
+// So does each poll of a thread that has only woken itself this often. Kafka's sender of
+// transaction markers does that for as long as a leader is down.
+constexpr int kOwnWakeupsFree = 20;
 // A thread that polls this often in a second but rarely finds anything is reported. Threads
 // that wait for the next event poll less often, even if they wait only some milliseconds.
 constexpr int kVainLooksMin = 500;
@@ -240,10 +244,24 @@ class GuestProgram final : public sim::Program {
   Duration pause_after(Thread& thread, int64_t result) {
     const bool looks = looks_for_events(thread.call.number);
     if (looks) count_look(thread, result != 0);
+    if (count_own_wakeups(thread, looks && result > 0) > kOwnWakeupsFree && looks)
+      return milliseconds(1);
     const bool is_idle = result == -EAGAIN || (result == 0 && looks);
     thread.idle_looks = is_idle ? std::min(thread.idle_looks + 1, kIdleLooksMax) : 0;
     if (thread.idle_looks <= kIdleLooksFree) return {};
     return microseconds(int64_t{1} << (thread.idle_looks - kIdleLooksFree));
+  }
+
+  // Returns how often the thread has written to an eventfd without doing anything else in between.
+  int64_t count_own_wakeups(Thread& thread, bool is_woken) {
+    const int64_t call = thread.call.number;
+    const Caller caller{.system = *system_, .thread = thread};
+    const bool is_of_counter =
+        (call == SYS_read || call == SYS_write) && caller.file_as<CounterFile>() != nullptr;
+    if (is_of_counter || is_woken || call == SYS_clock_gettime || call == SYS_gettimeofday)
+      return own_wakeups_[thread.id] += call == SYS_write ? 1 : 0;
+    own_wakeups_.erase(thread.id);
+    return 0;
   }
 
   void count_look(Thread& thread, bool has_found) {
@@ -262,6 +280,7 @@ class GuestProgram final : public sim::Program {
   const sim::NodeClock true_clock_{{}};
   sim::Processor& processor_;
   sim::SimTimers work_;
+  std::map<int32_t, int64_t> own_wakeups_;  // by thread
   const Options options_;
   const std::unique_ptr<GuestObserver> observer_;
   std::unique_ptr<Tracer> tracer_;

@@ -110,6 +110,15 @@ class Shipped(unittest.TestCase):
         self.assertEqual({'topics["t"].replicas': [["a1", "b1"], ["b1", "a2"]]},
                          shipped.pinned({"cluster": {"brokers": brokers}, "topics": topics}))
 
+    def test_rates_fall_by_one_factor_and_only_if_they_are_high(self) -> None:
+        clients = [{"type": "consumer"}, {"type": "producer", "rate": "30/s"}, {"type": "producer", "rate": "10/s"}]
+        for brokers, settings in ((["a"], {}), (["a", "b", "c"], {"clients[1].rate": "15/s", "clients[2].rate": "5/s"})):
+            self.assertEqual(settings, shipped.slowed({"cluster": {"brokers": brokers}, "clients": clients}))
+
+    def test_plans_end_before_the_fifth_restart_of_a_node(self) -> None:
+        kills = [{"kind": "kill", "node": node} for node in ("p1", "b1", "b1", "b1", "b1", "b1", "p1")]
+        self.assertEqual([{"kind": "disk_full", "for": "10s"}, *kills[:5]], shipped.shortened([{"kind": "disk_full", "for": "1m"}, *kills], {"p1"}))
+
     def test_kafka_plays_only_what_is_missing_changed_or_asked_for(self) -> None:
         options = argparse.Namespace(faultline="", write=True)
         kafka = mock.Mock(side_effect=[outcome(lost=1), outcome()])

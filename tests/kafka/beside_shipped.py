@@ -6,7 +6,9 @@ import dataclasses
 import hashlib
 import itertools
 import json
+import math
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -17,6 +19,10 @@ KEPT = pathlib.Path(__file__).with_name("on_kafka.jsonl")
 KAFKA = "kafka-4.4"
 STALL_MS = 8000  # `faultline run` reports no shorter one
 SEEDS_MAX = 12
+RATE_MAX = 40  # of all producers together, per second; half of it with several brokers
+RESTARTS_MAX = 4
+FULL_DISK_MAX_S = 10  # Kafka exits and is started again for as long as its disk is full
+RESTARTING = ("kill", "stop", "power_loss")
 Json = dict[str, Any]
 
 
@@ -55,17 +61,36 @@ def pinned(scenario: Json) -> Json:
             for name, topic in scenario.get("topics", {}).items() if "replicas" not in topic and len(order) > 1}
 
 
+def seconds(duration: str) -> float:
+    units = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
+    return sum(float(number) * units[unit] for number, unit in re.findall(r"([\d.]+)([a-z]+)", duration))
+
+
+def slowed(scenario: Json) -> Json:
+    """Returns settings that lower the rates of all producers by the same factor."""
+    rates = {index: float(rate[:-2]) for index, client in enumerate(scenario["clients"])
+             if client["type"] == "producer" and (rate := client.get("rate", "100/s")).endswith("/s")}
+    factor = sum(rates.values()) * min(2, len(scenario["cluster"]["brokers"])) / RATE_MAX
+    return {f"clients[{index}].rate": f"{math.ceil(rate / factor)}/s" for index, rate in rates.items() if factor > 1}
+
+
+def shortened(timeline: list[Json], clients: set[str]) -> list[Json]:
+    """Returns the faults before the first restart of a node that is one too many."""
+    restarts = itertools.accumulate(fault["kind"] in RESTARTING and fault.get("node") not in clients for fault in timeline)
+    return [{**fault, "for": f"{FULL_DISK_MAX_S}s"} if fault["kind"] == "disk_full" and seconds(fault.get("for", "")) > FULL_DISK_MAX_S else fault
+            for fault, count in zip(timeline, restarts, strict=True) if count <= RESTARTS_MAX]
+
+
 def prepare(faultline: str, name: str, text: str) -> Case:
     plan = json.loads(ask(faultline, "run", "-", "--plan-out", "-", text=text))
     drawn = plan.get("set", {})
     settings = [f"--set={path}={json.dumps(value)}" for path, value in drawn.items()]
     printed = ask(faultline, "lint", "-", "--canonical", *settings, text=text).splitlines()
     scenario = json.loads("".join(printed[printed.index("{"):]))  # after the warnings
-    plan["set"] = {**drawn, **pinned(scenario), "rules": KAFKA, "cluster.whims": False}
+    plan["set"] = {**drawn, **pinned(scenario), **slowed(scenario), "rules": KAFKA, "cluster.whims": False}
     nodes = len(scenario["cluster"]["brokers"]) + len(scenario["cluster"].get("controllers", []))
-    restarts = sum(fault["kind"] in ("kill", "stop", "power_loss") for fault in plan.get("timeline", []))
-    rate = sum(int(each[:-2]) for client in scenario["clients"] if (each := client.get("rate", "")).endswith("/s"))
-    return Case(name, text, plan, nodes * (10 + rate / 6) + 5 * restarts)
+    plan["timeline"] = shortened(plan.get("timeline", []), {client["id"] for client in scenario["clients"]})
+    return Case(name, text, plan, 12 * nodes + 5 * sum(fault["kind"] in RESTARTING for fault in plan["timeline"]))
 
 
 def outcome_of(run: Json) -> Json:

@@ -55,6 +55,13 @@ class Commands(unittest.TestCase):
         self.assertIn("(exit code 0): 2000", run(opens % 2000, {}).stdout)
         self.assertIn("b1 has reached a limit of the simulator", run(opens % 20000, {}).stdout)
 
+    def test_a_thread_that_only_wakes_itself_is_slowed_down(self) -> None:
+        spins = sys.executable + """ -S -c 'import os, select, time; f = os.eventfd(0); begin = time.monotonic()
+for _ in range(1000): os.eventfd_write(f, 1); select.select([f], [], []); os.eventfd_read(f); %s
+print(round(time.monotonic() - begin), "s")'"""
+        self.assertIn("(exit code 0): 1 s", run(spins % "pass", {}).stdout)
+        self.assertIn("(exit code 0): 0 s", run(spins % "time.sleep(1e-6)", {}).stdout)
+
     def test_mistakes_in_diagnostics_are_named(self) -> None:
         done = run("true", {"log_level": "LOUD", "thread_dumps": [{"at": "1s", "node": "shop"}]})
         self.assertIn("expected LEVEL or LOGGER=LEVEL", done.stderr)
@@ -81,6 +88,13 @@ class Kafka(unittest.TestCase):
         self.assertNotRegex(plain, "INFO .* KafkaRaftClient|Full thread dump")
         self.assertRegex(dumped, r'2\.00\d s  b1  "data-plane-kafka-request-handler-0"')
         self.assertEqual(*(re.findall(r"(?m)^ +[01]\.\d+ s .*", text) for text in (plain, dumped)))
+
+    def test_a_restart_on_a_full_disk_loses_all_topics_and_that_is_noticed(self) -> None:
+        done = run("kafka", {}, "--app-output", "-", faults={"timeline": [{"at": "1s", "kind": "disk_full", "for": "2s"}]},
+                   until={"time": "4s", "settle": "3s"})
+        self.assertRegex(done.stdout, "partition=__cluster_metadata-0.*truncating to offset 0")
+        self.assertRegex(done.stdout, r"LOST +\d+ of")
+        self.assertEqual(1, done.returncode)
 
     def test_compaction_retention_and_queues_are_checked_on_two_disks(self) -> None:
         config = {"log.cleaner.backoff.ms": 500, "log.initial.task.delay.ms": 0, "log.retention.check.interval.ms": 500,

@@ -7,6 +7,7 @@
 
 #include "broker/base/notation_print.h"
 #include "broker/history/machines.h"
+#include "broker/history/quorum.h"
 #include "broker/history/replicas.h"
 #include "broker/metadata/topic_name.h"
 #include "scenarios/harness/run/derive_plan.h"
@@ -36,6 +37,11 @@ void ClusterStory::on_event(const sim::EventView& event) {
     with_payload<history::LeaderBegan>(event.contents(), [&](const history::LeaderBegan& began) {
       if (began.topic == metadata::kClusterMetadataTopic)
         note_leadership("controller", {now_ns, began.epoch, event.header.node});
+    });
+  if (kind == history::ControllerState::kType.id)  // all that real brokers show of it
+    with_payload<history::ControllerState>(event.contents(), [&](const auto& state) {
+      if (state.role == "leader")
+        note_leadership("controller", {now_ns, state.epoch, event.header.node});
     });
   note_life(event.header);
 }

@@ -27,6 +27,8 @@ struct ControllerRules {
   // After a clean shutdown, a broker can return immediately instead of waiting for the end of its
   // old session (KAFKA-19047, reverted by KAFKA-19130).
   bool admit_after_clean_stop = true;
+  // After a crash, a single node does not wait for the end of its own old session.
+  bool restart_alone_at_once = true;
   // A broker that shuts down does not wait for a controller if none responds: the others are
   // shutting down, too.
   bool stop_without_controllers = true;

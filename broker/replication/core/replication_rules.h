@@ -37,6 +37,8 @@ struct ReplicationRules {
   // The leader epochs are truncated with the log. Otherwise a follower would keep sending an epoch
   // without records, and be instructed to truncate again and again (B24, KAFKA-10706).
   bool cut_epochs_with_log = true;
+  // The high watermark does not wait for a follower that has left the ISR with a failed disk.
+  bool commit_without_failed_disk = true;
 
   bool operator==(const ReplicationRules&) const = default;
 };

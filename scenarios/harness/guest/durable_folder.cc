@@ -28,20 +28,30 @@ uint64_t inode_of(const std::string& path) {
 }
 
 // Returns a length up to which both files are equal. Comparing costs far less than copying, and a
-// log that is synced after each record has hardly changed.
-int64_t equal_prefix(const std::string& one, const std::string& other) {
+// log that is synced after each record has hardly changed. A segment only grows or is truncated, so
+// two that are equal near their end are equal before.
+int64_t equal_prefix(const std::string& one, const std::string& other, bool is_segment) {
   constexpr int64_t kStep = 1 << 15;
   const int64_t end = std::min(end_of_data(one), end_of_data(other));
   std::ifstream first(one, std::ios::binary);
   std::ifstream second(other, std::ios::binary);
   std::string left(kStep, '\0');
   std::string right(kStep, '\0');
-  for (int64_t at = 0; at < end; at += kStep) {
+  const int64_t begin = is_segment ? std::max<int64_t>(0, end - 2 * kStep) : 0;
+  first.seekg(begin);
+  second.seekg(begin);
+  for (int64_t at = begin; at < end; at += kStep) {
     const int64_t size = std::min(kStep, end - at);
     if (!first.read(left.data(), size) || !second.read(right.data(), size) || left != right)
-      return at;
+      return at == begin ? 0 : at;
   }
   return end;
+}
+
+bool is_segment_path(const std::string& path) {
+  constexpr size_t kDigits = 20;
+  const std::string name = path.substr(path.rfind('/') + 1);
+  return name.find_first_not_of("0123456789") == kDigits && name.substr(kDigits) == ".log";
 }
 
 void clear_folder(const std::string& folder) {
@@ -100,10 +110,11 @@ std::string DurableFolder::name_of(const std::string& path) const {
   return is_inside ? path.substr(folder_.size() + 1) : std::string();
 }
 
-void DurableFolder::make_durable(uint64_t file) {
+void DurableFolder::make_durable(uint64_t file, bool is_segment) {
+  const bool is_refilled = refilled_.erase(file) > 0;
   const int64_t size = size_of_file(link_to(file));
   copy_range(link_to(file), durable_copy_of(file),
-             equal_prefix(link_to(file), durable_copy_of(file)), size);
+             equal_prefix(link_to(file), durable_copy_of(file), is_segment && !is_refilled), size);
   const auto forgotten = forgotten_.find(file);
   if (forgotten == forgotten_.end()) return;
   for (const Range& range : forgotten->second)
@@ -132,6 +143,7 @@ void DurableFolder::written(const std::string& path, int64_t offset, int64_t siz
   const int64_t end = offset + size;
   std::vector<Range> left;
   for (const Range& range : forgotten->second) {
+    if (range.from < end && range.to > offset) refilled_.insert(forgotten->first);
     if (range.from < offset) left.push_back({.from = range.from, .to = std::min(range.to, offset)});
     if (range.to > end) left.push_back({.from = std::max(range.from, end), .to = range.to});
   }
@@ -149,7 +161,7 @@ void DurableFolder::sync(const std::string& path) {
   if (!path.starts_with(folder_)) return;
   commit_names();
   std::error_code ignored;
-  if (fs::is_regular_file(path, ignored)) make_durable(inode_of(path));
+  if (fs::is_regular_file(path, ignored)) make_durable(inode_of(path), is_segment_path(path));
 }
 
 void DurableFolder::write_back() {

@@ -14,6 +14,7 @@
 #include <deque>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -70,7 +71,7 @@ class DurableFolder final : public sim::RealFiles {
   };
 
   Names present_names() const;
-  void make_durable(uint64_t file);
+  void make_durable(uint64_t file, bool is_segment = false);
   void commit_names();
   int64_t surviving_size(const std::string& path, const Name& name, uint64_t fault,
                          const sim::PowerLossRules& rules) const;
@@ -88,6 +89,7 @@ class DurableFolder final : public sim::RealFiles {
   sim::Machine& machine_;
   Names names_;                                       // as of the last commit
   std::map<uint64_t, std::vector<Range>> forgotten_;  // bytes that no sync writes: by inode number
+  std::set<uint64_t> refilled_;                       // such bytes were written again
   std::deque<Sizes> sizes_;                           // at each commit since writeback_after
 };
 

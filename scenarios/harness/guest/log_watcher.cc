@@ -38,6 +38,17 @@ int64_t most_partitions(const Scenario& scenario, const Topic& topic) {
   return count;
 }
 
+// Kafka renames the folder of a log that its metadata does not name.
+bool is_set_aside(const std::string& folder) {
+  std::error_code ignored;
+  return std::ranges::any_of(
+      std::filesystem::directory_iterator(folder.substr(0, folder.rfind('/')), ignored),
+      [&](const auto& entry) {
+        const std::string path = entry.path().string();
+        return path.starts_with(folder + ".") && path.ends_with("-stray");
+      });
+}
+
 void lower_limit(int64_t& limit, std::string_view text) {
   int64_t value = -1;
   std::from_chars(text.data(), text.data() + text.size(), value);
@@ -48,7 +59,10 @@ void lower_limit(int64_t& limit, std::string_view text) {
 
 LogWatcher::LogWatcher(Probe& probe, const Scenario& scenario, std::vector<std::string> directories,
                        AllLogBounds& bounds)
-    : probe_(probe), directories_(std::move(directories)), bounds_(bounds) {
+    : probe_(probe),
+      directories_(std::move(directories)),
+      bounds_(bounds),
+      is_alone_(scenario.cluster.is_alone()) {
   for (const Topic& topic : scenario.topics)
     for (int32_t i = 0; i < most_partitions(scenario, topic); ++i) {
       const TopicPartition id{topic.name, i};
@@ -213,10 +227,14 @@ void LogWatcher::look_at_epochs() {
 
 void LogWatcher::look_at_folder(const TopicPartition& id, Log& log) {
   if (!log.is_there || !log.reader.exists()) {
+    const bool is_lost = log.is_there && is_alone_ && is_set_aside(log.reader.folder());
     log.reader = SegmentReader(folder_of(id));
     const bool was_there = std::exchange(log.is_there, log.reader.exists());
     if (was_there != log.is_there) log.start = log.end = 0;
-    if (was_there && !log.is_there)
+    if (is_lost)
+      emit(probe_, entity_of(id),
+           history::LogTruncated{id.topic, id.partition, 0, "the broker has set its log aside"});
+    else if (was_there && !log.is_there)
       emit(probe_, entity_of(id), history::LogDeleted{id.topic, id.partition});
     if (!log.is_there) return;
     if (!was_there)

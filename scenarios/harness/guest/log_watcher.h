@@ -82,6 +82,7 @@ class LogWatcher {
   Probe& probe_;
   const std::vector<std::string> directories_;
   AllLogBounds& bounds_;
+  const bool is_alone_;  // checkers then take a deleted log for a deleted topic
   std::map<TopicPartition, Log> logs_;
   std::map<TopicPartition, LeaderEpoch> expected_;  // epochs that it will lead in
   std::set<TopicPartition> led_;

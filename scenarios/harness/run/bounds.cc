@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/run/phases.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
@@ -101,9 +102,12 @@ check::Bounds durations_of(const Scenario& scenario) {
   set(bounds.echo, tcp + copy + of.logs() + exchange * 4);
   set(bounds.watermark, copy * 3 + of.logs() + exchange * 4);
   set(bounds.election, tcp + voting + exchange * 10);
-  set(bounds.recovery, scenario.cluster.is_alone()
-                           ? bounds.request
-                           : voting + session + bounds.failover + bounds.service);
+  const bool restarts_at_once =
+      scenario.cluster.has_own_brokers() &&
+      std::ranges::count(missing_rules(scenario), "restart_alone_at_once") == 0;
+  const Bound alone = restarts_at_once ? bounds.request : session + heartbeat * 2 + bounds.request;
+  set(bounds.recovery,
+      scenario.cluster.is_alone() ? alone : voting + session + bounds.failover + bounds.service);
   set(bounds.joining, longer(of.broker("group.initial.rebalance.delay.ms") * 2,
                              of.broker("group.consumer.assignment.interval.ms")));
   set(bounds.rebalance, longer(of.client("heartbeat.interval.ms"),

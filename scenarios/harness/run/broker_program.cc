@@ -26,12 +26,13 @@ using Sharing = groups::consumer::ConsumerRules;
 using Coordinating = transactions::TransactionRules;
 using Queueing = share::ShareRules;
 using Streaming = streams::StreamRules;
+using Serving = server::ClusterRules;
 
 struct Rule {
   const char* name;  // two adjacent rules may share a name: one side checks, the other relies on it
   std::variant<bool Storage::*, bool Producing::*, bool Asking::*, bool Voting::*,
                bool Controlling::*, bool Copying::*, bool Grouping::*, bool Sharing::*,
-               bool Coordinating::*, bool Queueing::*, bool Streaming::*>
+               bool Coordinating::*, bool Queueing::*, bool Streaming::*, bool Serving::*>
       member;
 };
 
@@ -56,6 +57,7 @@ constexpr Rule kRules[] = {
     {"rebuild_index_if_invalid", &Storage::rebuild_index_if_invalid},
     {"scan_batch_for_timestamp", &Storage::scan_batch_for_timestamp},
     {"isolate_failed_disk", &Storage::isolate_failed_disk},
+    {"start_log_tasks_early", &Serving::start_log_tasks_early},
     {"deduplicate", &Producing::deduplicate},
     {"refuse_sequence_gaps", &Producing::refuse_sequence_gaps},
     {"require_zero_first_sequence", &Producing::require_zero_first_sequence},
@@ -113,6 +115,7 @@ constexpr Rule kRules[] = {
     {"diverging_fetch_not_counted", &Voting::diverging_fetch_not_counted},
     {"ignore_older_partition_epochs", &Copying::ignore_older_partition_epochs},
     {"commit_needs_min_isr", &Copying::commit_needs_min_isr},
+    {"commit_without_failed_disk", &Copying::commit_without_failed_disk},
     {"check_broker_epochs", &Copying::check_broker_epochs},
     {"check_broker_epochs", &Controlling::check_broker_epochs},
     {"check_partition_epoch", &Controlling::check_partition_epoch},
@@ -122,6 +125,7 @@ constexpr Rule kRules[] = {
     {"distrust_unclean_stops", &Controlling::distrust_unclean_stops},
     {"add_before_removing", &Controlling::add_before_removing},
     {"admit_after_clean_stop", &Controlling::admit_after_clean_stop},
+    {"restart_alone_at_once", &Controlling::restart_alone_at_once},
     {"stop_without_controllers", &Controlling::stop_without_controllers},
     {"register_before_copying", &Controlling::register_before_copying},
     {"remember_leader_that_goes", &Controlling::remember_leader_that_goes},
@@ -164,6 +168,9 @@ constexpr const char* kLackedByKafka[] = {
     "admit_after_clean_stop",            // ClusterControlManager still counts the old session
     "stop_without_controllers",          // BrokerServer waits up to five minutes
     "register_before_copying",           // BrokerServer applies the metadata while it registers
+    "restart_alone_at_once",             // a new controller gives each unfenced broker a session
+    "commit_without_failed_disk",        // Partition waits for any follower that caught up lately
+    "start_log_tasks_early",             // LogManager waits 30 s
     "forgetful_observe",                 // a static voter has no directory id
     "lead_only_with_copy",     // ReplicationControlManager elects the last leader, new disk or not
     "prefer_old_copies",       // PartitionChangeBuilder takes the first live replica
@@ -213,6 +220,7 @@ struct AllRules {
   Coordinating& group_of(bool Coordinating::*) { return transactions; }
   Queueing& group_of(bool Queueing::*) { return cluster.share; }
   Streaming& group_of(bool Streaming::*) { return streams; }
+  Serving& group_of(bool Serving::*) { return cluster; }
 };
 
 AllRules rules_of(const Scenario& scenario) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::scenarios {
@@ -165,7 +166,14 @@ check::AvailabilityFacts neglect_facts(const Scenario& scenario, const sim::Faul
       facts.has_fixed_voters ? controllers_of(scenario) : numbers_up_to(cluster.nodes().size());
   facts.session_ns = milliseconds(session_ms).ns;
   facts.lag_ns = lag.ns;
-  facts.serves_clients = !neglects_clients(scenario);
+  const auto is_of_disk = [](const sim::PlannedFault& each) {
+    return sim::traits(each.kind).target == sim::FaultTarget::kDisk ||
+           each.kind == sim::FaultKind::kDiskDeath;
+  };
+  const bool waits_for_disks =
+      cluster.disk.count > 1 && std::ranges::any_of(plan.faults, is_of_disk) &&
+      std::ranges::count(missing_rules(scenario), "commit_without_failed_disk") > 0;
+  facts.serves_clients = !neglects_clients(scenario) && !waits_for_disks;
   facts.readers = readers_of(scenario);
   return facts;
 }

@@ -212,8 +212,18 @@ TEST_F(ShareChecksTest, a_delivery_too_many_is_found) {
 }
 
 TEST_F(ShareChecksTest, an_acquired_record_that_the_response_lacks_is_found) {
+  checks_.on(at(1), history::LogCompacted{"t", 0, 0, 1, {}, {}});
   take("a", 0);
   checks_.on(at(1), history::ShareHeard{"g", "t", 0, 0, 1, "missing"});
+  EXPECT_EQ(broken(), "Sg4 ");
+}
+
+TEST_F(ShareChecksTest, a_real_broker_may_acquire_only_the_gaps_of_compaction_without_records) {
+  checks_.on(at(1), history::BrokerStarted{"Apache Kafka"});
+  checks_.on(at(1), history::LogCompacted{"t", 0, 0, 1, {}, {}});
+  checks_.on(at(1), history::ShareHeard{"g", "t", 0, 0, 1, "missing"});
+  EXPECT_EQ(broken(), "");
+  checks_.on(at(1), history::ShareHeard{"g", "t", 0, 1, 2, "missing"});
   EXPECT_EQ(broken(), "Sg4 ");
 }
 

@@ -409,6 +409,27 @@ TEST_F(Disks, store_what_was_written_again_after_a_failed_sync) {
   EXPECT_EQ(read("a.log"), std::string("one\0\0othr", 9));
 }
 
+// Only the end of a segment is compared with its durable copy.
+TEST_F(Disks, store_a_large_segment_that_grows_or_is_written_again) {
+  DurableFolder files = folder();
+  const std::string name = "00000000000000000000.log";
+  const auto write = [&](int64_t at, char letter) {
+    fs::resize_file(path(name), static_cast<uintmax_t>(at));
+    append(name, std::string(200'000, letter));
+    files.written(path(name), at, 200'000);
+    files.sync(path(name));
+  };
+  append(name, "aaa");
+  files.forget_unsynced(path(name));
+  write(3, 'a');
+  for (const auto& [at, letter] : {std::pair(0, 'a'), std::pair(200'000, 'b'), std::pair(9, 'c')}) {
+    write(at, letter);
+    const std::string synced = read(name);
+    files.lose_power(1, kWorst);
+    EXPECT_TRUE(read(name) == synced) << letter;
+  }
+}
+
 class DiskFaults : public Disks {
  protected:
   void inject(sim::DiskFaultKind kind, uint64_t amount = 1) {

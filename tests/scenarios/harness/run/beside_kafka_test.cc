@@ -137,6 +137,57 @@ TEST(BesideKafka, a_group_stops_for_ever_if_the_marker_of_its_transaction_was_lo
   EXPECT_GT(stuck_with_kafka, 0);
 }
 
+RunResult run_one_fault(std::string_view rules, std::string_view cluster, std::string_view topic,
+                        std::string_view fault) {
+  return run_scenario(parsed(fmt::format(R"({{ "version": 1, "name": "one-fault", "rules": "{}",
+    "cluster": {{ {} }}, "topics": {{ "orders": {{ {} }} }},
+    "clients": [ {{ "id": "p1", "type": "producer", "topic": "orders", "rate": "10/s" }} ],
+    "faults": {{ "timeline": [ {{ "at": "3s", "node": "b1", {} }} ] }},
+    "until": {{ "time": "45s", "settle": "20s" }} }})",
+                                         rules, cluster, topic, fault)),
+                      {.seed = 1});
+}
+
+TEST(BesideKafka, a_single_node_waits_for_its_old_session_after_a_crash) {
+  const auto stalls = [](std::string_view rules, std::string_view fault) {
+    const RunResult run = run_one_fault(rules, R"("brokers": 1)", "", fault);
+    EXPECT_EQ(run.report.verdict, Verdict::kHeld) << check::report_text(run.report);
+    return run.report.stalls.size();
+  };
+  EXPECT_EQ(stalls("kafka-4.4", R"("kind": "kill")"), 1u);
+  EXPECT_EQ(stalls("kafka-4.4", R"("kind": "stop")"), 0u);
+  EXPECT_EQ(stalls("faultline", R"("kind": "kill")"), 0u);
+}
+
+TEST(BesideKafka, a_leader_waits_for_a_follower_whose_disk_has_died) {
+  const auto run = [](std::string_view rules) {
+    return run_one_fault(rules, R"("brokers": 3, "disk": { "count": 2 })",
+                         R"("partitions": 6, "replication": 3)",
+                         R"("kind": "disk_death", "restart_after": "never")")
+        .report;
+  };
+  const check::CheckReport kafka = run("kafka-4.4");
+  EXPECT_EQ(kafka.verdict, Verdict::kHeld) << check::report_text(kafka);
+  ASSERT_FALSE(kafka.stalls.empty());
+  EXPECT_GT(kafka.stalls.front().length_ns, 29 * check::kSecondNs);
+  EXPECT_EQ(kafka.stalls.front().cause().kind, check::Cause::kDisk);
+  const check::CheckReport ours = run("faultline");
+  for (const check::Stall& stall : ours.stalls) EXPECT_LT(stall.length_ns, 15 * check::kSecondNs);
+}
+
+// The broker never runs for 30 s.
+TEST(BesideKafka, retention_begins_half_a_minute_after_the_start) {
+  const auto deletes = [](std::string_view rules) {
+    const RunResult run = run_one_fault(
+        rules, R"("brokers": 1, "config": { "log.retention.check.interval.ms": 1000 })",
+        R"("config": { "retention.ms": 2000, "segment.ms": 1000 })",
+        R"("kind": "stop", "restart_after": "41s")");
+    return verdict_of(run, "S4") == Verdict::kHeld;
+  };
+  EXPECT_TRUE(deletes("faultline"));
+  EXPECT_FALSE(deletes("kafka-4.4"));
+}
+
 // The features go up and down again, and then a broker returns with the older release.
 RunResult run_downgrade(std::string_view rules, std::string_view config) {
   return run_scenario(parsed(fmt::format(R"({{ "version": 1, "name": "downgrade", "rules": "{}",

@@ -11,14 +11,10 @@
 
 #include <gtest/gtest.h>
 
-#include "broker/controller/core/controller_rules.h"
-#include "broker/groups/coordinator_rules.h"
 #include "broker/history/records.h"
 #include "broker/log/storage_rules.h"
 #include "broker/producer/producer_rules.h"
-#include "broker/quorum/core/quorum_rules.h"
-#include "broker/replication/core/replication_rules.h"
-#include "broker/share/core/share_rules.h"
+#include "broker/server/broker_config.h"
 #include "broker/streams/core/stream_rules.h"
 #include "broker/transactions/core/transaction_rules.h"
 #include "scenarios/harness/run/broker_program.h"
@@ -257,13 +253,10 @@ TEST(Simulation, every_rule_can_be_switched_off_by_a_scenario) {
   const std::vector<std::string_view> known = known_rules();
   EXPECT_EQ(described, std::set<std::string_view>(known.begin(), known.end()));
   constexpr size_t kShared = 3;  // rules that share a name: one side checks, the other relies on it
-  EXPECT_EQ(known.size() + kShared,
-            sizeof(log::StorageRules) + sizeof(producer::ProducerRules) +
-                sizeof(client::ClientRules) + sizeof(quorum::QuorumRules) +
-                sizeof(controller::ControllerRules) + sizeof(replication::ReplicationRules) +
-                sizeof(groups::GroupRules) + sizeof(groups::consumer::ConsumerRules) +
-                sizeof(transactions::TransactionRules) + sizeof(share::ShareRules) +
-                sizeof(streams::StreamRules));
+  EXPECT_EQ(known.size() + kShared, sizeof(log::StorageRules) + sizeof(producer::ProducerRules) +
+                                        sizeof(client::ClientRules) + sizeof(server::ClusterRules) +
+                                        sizeof(transactions::TransactionRules) +
+                                        sizeof(streams::StreamRules));
 }
 
 // Kafka accepts any first sequence number from an unknown producer.
