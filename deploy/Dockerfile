@@ -16,6 +16,14 @@ COPY --from=build-faultline /image /
 USER 1000:1000
 ENTRYPOINT ["/usr/bin/faultline"]
 
+# For campaigns with Apache Kafka, which must be mounted at /kafka.
+FROM debian:12 AS faultline-java
+RUN apt-get update && apt-get install -y --no-install-recommends default-jre-headless && rm -rf /var/lib/apt/lists/*
+COPY --from=build-faultline /image/usr/bin/faultline /usr/bin/faultline
+ENV KAFKA_HOME=/kafka
+USER 1000:1000
+ENTRYPOINT ["/usr/bin/faultline"]
+
 FROM source AS build-broker
 ARG TARGETARCH
 RUN ./dev image faultline-broker /image $TARGETARCH

@@ -51,6 +51,11 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
   Queue& queue = queues_[{event.group, id}];
   for (Offset offset = event.start; offset < event.end; ++offset) {
     Record& record = queue.records[offset];
+    // As in Kafka, a leader serves its workers until it hears of its successor.
+    if (finished_.excuses("replaced-leader",
+                          record.leader >= 0 && record.leader != moment.header.node &&
+                              cluster().at(event).is_replaced(moment.header.node)))
+      continue;
     one_holder_.count_check();
     finished_.count_check();
     limit_.count_check();

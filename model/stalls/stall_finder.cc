@@ -134,13 +134,12 @@ std::string StallFinder::wait_since(int64_t time_ns) const {
   for (const size_t number : waiting_) {
     const Line& line = lines_[number];
     if (line.since_ns < 0 || line.since_ns >= time_ns) continue;
+    if (line.partition != nullptr && deleted_.contains(line.partition->name.topic)) continue;
     const bool is_certain =
         !line.needs_proof && (line.activity != Activity::kWrites || line.pending > 0);
     if (!is_certain && line.sign_ns + kSecondNs < now_ns_) continue;
     std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
-    if (line.partition != nullptr)
-      text += " in " + line.partition->name.topic + "-" +
-              std::to_string(line.partition->name.partition);
+    if (line.partition != nullptr) text += " in " + line.partition->name.to_string();
     return text;
   }
   return {};
@@ -449,6 +448,12 @@ void StallFinder::on(const Moment&, const history::ShareTaken& event) {
   line.needs_proof = false;
   if (event.end > line.position) note_progress(Activity::kReads);
   advance(line, event.end);
+}
+
+// A group does not wait for records that were deleted before their first delivery.
+void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
+  if (event.member.empty())
+    on(moment, history::ShareTaken{event.group, event.topic, event.partition, 0, event.end, {}, 0});
 }
 
 // --- commits ---

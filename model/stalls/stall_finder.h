@@ -44,6 +44,7 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const history::WorkBegan& event);
   void on(const Moment& moment, const history::ShareBegan& event);
   void on(const Moment& moment, const history::ShareTaken& event);
+  void on(const Moment& moment, const history::ShareEnded& event);
   void on(const Moment& moment, const history::CommitSent& event);
   void on(const Moment& moment, const history::CommitAnswered& event);
   void on(const Moment& moment, const history::FaultInjected& event);

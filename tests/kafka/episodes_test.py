@@ -49,22 +49,27 @@ class InFolder(unittest.TestCase):
 
 class Quick(InFolder):
     def test_shards_merge_and_resume_and_a_finding_becomes_a_short_scenario(self):
-        campaign = ["check", SEARCH, "--episodes", "20", "--seeds", "1..2"]
+        campaign = ["check", SEARCH, "--episodes", "20", "--seeds", "1..3"]
         whole = self.faultline(1, *campaign, "--results", "whole.jsonl")
-        self.assertIn("episodes  40 played", whole)
-        self.faultline(1, *campaign, "--shard", "1/2", "--resume", "part.jsonl")
-        self.faultline(1, "merge", "part.jsonl", "--results", "all.jsonl")
+        self.assertIn("episodes  60 played", whole)
+        for part in "12":
+            subprocess.run([FAULTLINE, *campaign, "--shard", f"{part}/3", "--resume", part], cwd=self.folder, capture_output=True, check=False)
+        self.faultline(1, "merge", "1", "2", "--results", "all.jsonl")
         self.assertEqual(whole, self.faultline(1, "check", "--resume", "all.jsonl"))
         words = shlex.split(re.search("finding   faultline (run findings/gp3.*)", whole)[1])
         self.assertIn("(Gp3)", self.faultline(1, *words))
         found = json.loads((self.folder / words[1]).read_text(encoding="utf-8"))
         self.assertLessEqual(max(each["episode"] for each in found["faults"]["timeline"]), 3)
 
+    def test_clients_do_not_wait_for_deleted_records_or_topics(self):
+        for name in ("queue-storm", "swarm-everything"):
+            self.faultline(0, "run", str(pathlib.Path(SEARCH).parents[1] / f"{name}.json"), "--set", "faults.episodes=2")
+
     def test_a_paused_thread_shows_a_race_and_clears_its_fix(self):
         (self.folder / "race.py").write_text(RACE, encoding="utf-8")
         pauses = ["--set", 'faults.random.budget.thread_pause={"count": 6, "node": "app"}']
         for code, guard, faults in ((0, "none", []), (1, "none", pauses), (0, "lock", pauses)):
-            self.faultline(code, "check", "alone.json", "--seeds", "1..4", "--twice", "--exit", "0", *faults,
+            self.faultline(code, "check", "alone.json", "--seeds", "1..4", "--twice", "--exit", "app=0", *faults,
                            "--app", f"app={sys.executable} -S race.py {guard}")
 
     def test_an_exception_is_a_finding_unless_it_is_expected(self):

@@ -8,6 +8,7 @@
 #include "broker/client/admin.h"
 #include "broker/client/consumer.h"
 #include "broker/history/records.h"
+#include "broker/metadata/topic_name.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/client_programs.h"
@@ -224,7 +225,8 @@ class AuditProgram final : public sim::Program {
   Task<Result<std::vector<TopicPartition>>> find_partitions() {
     Counts counts;
     for (const Topic& topic : scenario_.topics)
-      counts[topic.name] = static_cast<int32_t>(topic.partitions);
+      if (!metadata::is_internal_topic(topic.name))
+        counts[topic.name] = static_cast<int32_t>(topic.partitions);
     if (has(OperationKind::kCreateTopic) || has(OperationKind::kCreatePartitions) ||
         has_applications(scenario_)) {
       Result<Counts> found = co_await admin_.topics();

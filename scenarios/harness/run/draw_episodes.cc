@@ -9,6 +9,7 @@
 #include "scenarios/harness/run/budget.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/schema/config.h"
+#include "scenarios/harness/schema/software.h"
 
 namespace faultline::scenarios {
 
@@ -16,6 +17,12 @@ namespace {
 
 constexpr int64_t kFaultsOfEpisode = 4;
 constexpr Ratio kWithRestarts{1, 4};  // a JVM costs as much to start as three other episodes
+
+// The threads of Kafka that share the most state. Controllers have the first four, brokers all but
+// the first.
+constexpr const char* kKafkaThreads[] = {
+    "quorum-control", "-raft-io",       "-metada",    "data-plane", "data-plane",
+    "ReplicaFetcher", "ReplicaFetcher", "-coordinat", "TxnMarker",  "-to-con"};
 
 // What an episode is about.
 struct EpisodeFocus {
@@ -134,6 +141,15 @@ class EpisodeDrawer {
       fault.role = focus.role;
     }
     if (fault.kind == FaultKind::kThreadPause && !has_threads) fault.kind = FaultKind::kPause;
+    // With draws of its own, so that the rest of the episode is the same on both kinds of broker.
+    Draws dice(draws_.next(), stream_id("fault.episode.thread"), 0);
+    const bool is_kafka = is_kafka_release(scenario_.cluster.software) &&
+                          (client == nullptr || fault.node != client->id);
+    if (fault.kind == FaultKind::kThreadPause && fault.thread.empty() && is_kafka &&
+        dice.chance({2, 3}))
+      fault.thread = kKafkaThreads[focus.role == "controller"
+                                       ? dice.between(0, 3)
+                                       : dice.between(1, std::ssize(kKafkaThreads) - 1)];
   }
 
   // The next fault comes at once, before the cluster has noticed the last one, or after that.
@@ -177,7 +193,7 @@ class EpisodeDrawer {
       if (fault.kind == FaultKind::kThreadPause && !budget_.empty())
         length = fault.duration = draw_length(draws_, milliseconds(1), fault.duration);
       else if (!end_together)
-        length = draws_.chance({1, 2}) ? draw_length(draws_, milliseconds(5), session_)
+        length = draws_.chance({1, 2}) ? draw_length(draws_, milliseconds(100), session_)
                                        : sessions(110, 200);
       const uint32_t takes = sim::traits(fault.kind).parameters;
       if ((takes & sim::kTakesFor) != 0 && fault.duration == standard.duration)

@@ -25,6 +25,21 @@ std::string_view exception_type(std::string_view line) {
   return is_class && (word.ends_with("Exception") || word.ends_with("Error")) ? word : "";
 }
 
+// Coordinators log without a stack: "ERROR [thread] Logger Failed ... due to java.lang.Exception:
+// why".
+std::optional<JavaException> quoted_exception(std::string_view line) {
+  constexpr std::string_view kDueTo = " due to ";
+  if (!line.starts_with("ERROR [") || !line.contains("] ")) return std::nullopt;
+  line.remove_prefix(line.find("] ") + 2);
+  const size_t due = line.find(kDueTo);
+  const std::string_view type =
+      due == line.npos ? "" : exception_type(line.substr(due + kDueTo.size()));
+  if (type.empty()) return std::nullopt;
+  const size_t blank = line.find(' ');
+  return JavaException{std::string(type), std::string(line.substr(blank + 1)),
+                       std::string(line.substr(0, blank))};
+}
+
 }  // namespace
 
 std::string JavaException::key() const {
@@ -34,7 +49,8 @@ std::string JavaException::key() const {
 }
 
 bool JavaException::is_expected() const {
-  return !type.ends_with(".UnknownServerException") &&
+  // A coordinator must be able to give up its state, whatever has failed.
+  return !type.ends_with(".UnknownServerException") && !message.contains("Failed to unload") &&
          std::ranges::any_of(kExpectedTypes, [&](auto each) { return type.starts_with(each); });
 }
 
@@ -53,7 +69,8 @@ std::optional<JavaException> ExceptionReader::read(std::string_view line) {
   if (is_cause) line.remove_prefix(kCause.size());
   if (line.starts_with("Exception in thread \"")) line.remove_prefix(line.find("\" ") + 2);
   std::optional<JavaException> complete;
-  if (std::exchange(has_stack_, false) && !is_cause) {
+  const bool was_only_quoted = std::exchange(is_quoted_, false) && exception_type(line).empty();
+  if ((std::exchange(has_stack_, false) && !is_cause) || was_only_quoted) {
     complete = std::exchange(latest_, {});
     wants_frame_ = false;
   }
@@ -61,6 +78,10 @@ std::optional<JavaException> ExceptionReader::read(std::string_view line) {
     latest_.type = type;
     latest_.message = line.substr(std::min(line.size(), type.size() + 2));
     wants_frame_ = true;
+  }
+  if (const std::optional<JavaException> quoted = quoted_exception(line)) {
+    latest_ = *quoted;
+    is_quoted_ = true;
   }
   return complete;
 }

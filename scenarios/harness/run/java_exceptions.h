@@ -30,6 +30,7 @@ class ExceptionReader {
   JavaException latest_;
   bool wants_frame_ = false;
   bool has_stack_ = false;  // without one, further lines belong to the message
+  bool is_quoted_ = false;  // by the last line, which may be all that is printed of it
 };
 
 }  // namespace faultline::scenarios

@@ -364,6 +364,18 @@ TEST(ClusterState, resets_a_deleted_topic_once) {
   EXPECT_EQ(orders.leader().epoch, 0);
 }
 
-}  // namespace
+TEST(ShareExemptions, only_a_replaced_leader_may_deliver_what_its_successor_has_finished) {
+  for (const int32_t node : {1, 2}) {
+    Tale tale(Options{.scope = CheckSuite::Scope::kCluster});
+    tale.lead(1, 1);
+    tale.lead(2, 2);
+    tale.tell(2, ShareBegan{"g", "orders", 0, 0, 5, 1000});
+    tale.tell(2, ShareTaken{"g", "orders", 0, 0, 1, "a", 1});
+    tale.tell(2, ShareEnded{"g", "orders", 0, 0, 1, "a", "acknowledged", "accepted"});
+    tale.tell(node, ShareTaken{"g", "orders", 0, 0, 1, "a", 1});
+    EXPECT_EQ(tale.end().property("Sg2")->violations, node == 1 ? 0U : 1U);
+  }
+}
 
+}  // namespace
 }  // namespace faultline::check

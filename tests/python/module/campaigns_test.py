@@ -100,6 +100,8 @@ def test_dask_loses_a_process_and_no_seed(small: dict[str, Any]) -> None:
             if len(seeds) == 30:
                 os.kill(victims[0], signal.SIGKILL)
         assert victims[0] not in client.run(os.getpid).values()
+        episodes = {"seeds": range(2), "set": {"faults.episodes": 3}}
+        assert list(fl.check(small, **episodes, executor=client.get_executor())) == list(fl.check(small, **episodes))
     assert [result.seed for result in seeds] == list(range(150))
     assert seeds == list(fl.check(small, seeds=range(150)))
 

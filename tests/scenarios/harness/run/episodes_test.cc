@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Goal: episodes follow one another after recovery, replay from their plan, and show a broker that stays stuck. Faults wait for their triggers and find followers.
+// Goal: episodes follow one another after recovery, replay from their plan, and show a broker that
+// stays stuck. Faults wait for their triggers and find followers.
 #include <algorithm>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "broker/env/sync.h"
 #include "model/state/event_bus.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/judge.h"
@@ -20,7 +22,8 @@ std::string episodes_text(const std::string& faults) {
       "offsets.topic.num.partitions": 1}},
     "topics": {"t": {"replicas": [["b1", "b2", "b3"]]}}, "until": {"time": "20s", "settle": "2s"},
     "clients": [{"id": "p", "type": "producer", "topic": "t", "rate": "5/s"},
-      {"id": "c", "type": "consumer", "topic": "t", "config": {"group.id": "g"}}], "faults": )" + faults + "}";
+      {"id": "c", "type": "consumer", "topic": "t", "config": {"group.id": "g"}}], "faults": )" +
+         faults + "}";
 }
 
 TEST(Episodes, each_is_judged_and_the_plan_and_the_recording_give_the_same_result) {
@@ -30,18 +33,22 @@ TEST(Episodes, each_is_judged_and_the_plan_and_the_recording_give_the_same_resul
   EXPECT_EQ(result.report.property("Ep1")->checks, 12U);
   EXPECT_GT(result.report.faults, 12U);
   const Scenario concrete = parsed(to_json(make_concrete(scenario, 2)));
-  EXPECT_EQ(run_scenario(concrete, {.seed = 2}).recorder->fingerprint(), result.recorder->fingerprint());
-  EXPECT_EQ(check::report_json(judge_recorded(scenario, 2, std::nullopt, result.recorder->log())), check::report_json(result.report));
+  EXPECT_EQ(run_scenario(concrete, {.seed = 2}).recorder->fingerprint(),
+            result.recorder->fingerprint());
+  EXPECT_EQ(check::report_json(judge_recorded(scenario, 2, std::nullopt, result.recorder->log())),
+            check::report_json(result.report));
 }
 
 TEST(Episodes, each_has_its_own_budget_and_begins_with_the_preferred_leaders) {
   const RunResult result = run_scenario(parsed(episodes_text(R"({"timeline": [
       {"episode": 1, "at": "0s", "kind": "power_loss", "role": "leader of t-0", "restart_after": "never"},
       {"episode": 2, "at": "0s", "kind": "power_loss", "role": "follower of t-0"},
-      {"episode": 3, "at": "0s", "kind": "power_loss", "role": "last follower of t-0"}]})")), {});
+      {"episode": 3, "at": "0s", "kind": "power_loss", "role": "last follower of t-0"}]})")),
+                                        {});
   EXPECT_EQ(result.plan_class, PlanClass::kInBudget);
   EXPECT_EQ(result.report.verdict, check::Verdict::kHeld);
-  for (const sim::PlannedFault& fault : result.plan.faults) EXPECT_EQ(fault.node.value, fault.episode);
+  for (const sim::PlannedFault& fault : result.plan.faults)
+    EXPECT_EQ(fault.node.value, fault.episode);
 }
 
 // Its second process hangs. Without a judgement in between, the third would hide that.
@@ -53,21 +60,27 @@ RunResult with_hanging_restart(const std::string& name) {
     }
     Notifier idle;
   };
-  Scenario scenario = parsed(episodes_text(R"({"timeline": [{"episode": 1, "at": "0s", "kind": "kill"},
+  Scenario scenario =
+      parsed(episodes_text(R"({"timeline": [{"episode": 1, "at": "0s", "kind": "kill"},
       {"episode": 2, "at": "0s", "kind": "kill"}]})"));
   for (Fault& fault : scenario.faults.timeline) fault.node = name;
   int starts = 0;
-  return run_scenario(scenario, {.wrap = [&](const std::string& node, Env& env, const auto& real) -> std::unique_ptr<sim::Program> {
-    if (node == name && ++starts == 2) return std::make_unique<Hanging>();
-    return real(env);
-  }});
+  return run_scenario(scenario, {.wrap = [&](const std::string& node, Env& env,
+                                             const auto& real) -> std::unique_ptr<sim::Program> {
+                        if (node == name && ++starts == 2) return std::make_unique<Hanging>();
+                        return real(env);
+                      }});
 }
 
 TEST(Episodes, a_node_that_does_not_recover_ends_the_run) {
-  for (const auto& [node, rule] : {std::pair("b1", "all brokers respond"), {"b3", "all brokers are in the cluster"}, {"k1", "the controllers have a leader"}, {"c", "all clients are served"}}) {
+  for (const auto& [node, rule] : {std::pair("b1", "all brokers respond"),
+                                   {"b3", "all brokers are in the cluster"},
+                                   {"k1", "the controllers have a leader"},
+                                   {"c", "all clients are served"}}) {
     const RunResult result = with_hanging_restart(node);
     EXPECT_EQ(result.episodes.size(), 1U) << node;
-    EXPECT_THAT(result.report.property("Ep1")->findings, ::testing::ElementsAre(::testing::Field(&check::Finding::rule, rule)));
+    EXPECT_THAT(result.report.property("Ep1")->findings,
+                ::testing::ElementsAre(::testing::Field(&check::Finding::rule, rule)));
   }
 }
 
@@ -85,7 +98,8 @@ TEST(Triggers, a_fault_hits_the_new_leader_and_one_without_its_trigger_waits) {
       {"at": "4s", "kind": "partition", "node": "b1", "cut_from": "controllers", "for": "6s"},
       {"at": "5s", "kind": "pause", "role": "leader of t-0", "after": "new-leader", "delay": "100ms"},
       {"at": "15s", "kind": "pause", "after": "end-txn", "within": "2s"},
-      {"at": "16s", "kind": "pause", "after": "end-txn"}]})")), {});
+      {"at": "16s", "kind": "pause", "after": "end-txn"}]})")),
+                                        {});
   const std::vector<sim::PlannedFault>& faults = result.plan.faults;
   EXPECT_EQ(faults[0].groups, (std::vector<std::vector<NodeId>>{{NodeId{1}}, {NodeId{4}}}));
   EXPECT_EQ(faults[1].node.value, 2);
@@ -97,24 +111,35 @@ TEST(Episodes, mistakes_and_unused_keys_are_named) {
   const std::pair<const char*, const char*> cases[] = {
       {R"({"episodes": 1, "timeline": [{"at": "1s", "kind": "kill"}]})", "is not played"},
       {R"({"episodes": 1, "random": {"budget": {"bit_rot": 1}}})", "is left out of episodes"},
-      {R"({"timeline": [{"at": "1s", "kind": "kill"}, {"at": "1s", "kind": "kill", "episode": 1}]})", "needs an \"episode\""},
+      {R"({"timeline": [{"at": "1s", "kind": "kill"}, {"at": "1s", "kind": "kill", "episode": 1}]})",
+       "needs an \"episode\""},
       {R"({"timeline": [{"at": "1s", "kind": "kill", "delay": "1s"}]})", "needs \"after\""},
       {R"({"timeline": [{"at": "1s", "kind": "thread_pause"}]})", "needs a real program"}};
   for (const auto& [faults, words] : cases)
-    EXPECT_THAT(parse_scenario(episodes_text(faults), "a.json").to_string(), ::testing::HasSubstr(words));
+    EXPECT_THAT(parse_scenario(episodes_text(faults), "a.json").to_string(),
+                ::testing::HasSubstr(words));
 }
 
 TEST(JavaExceptions, the_innermost_cause_and_its_first_frame_of_kafka_count) {
   ExceptionReader reader;
   std::vector<std::pair<std::string, bool>> found;
-  for (const char* line : {"WARN [x] retrying after java.lang.IllegalStateException: only mentioned",
-      "java.io.IOException: Connection to 2 was disconnected", "\tat kafka.server.Sender.send(Sender.scala:1)",
-      "java.util.concurrent.ExecutionException: wrapped", "\tat kafka.Outer.call(Outer.scala:2)",
-      "Caused by: java.lang.IllegalStateException: two", "lines", "\tat java.base/java.util.List.get(List.java:3)",
-      "\tat org.apache.kafka.a.Inner.load(Inner.java:4) ~[kafka.jar:?]", "\tat kafka.Later.run(Later.scala:5)", "\t... 3 more",
-      "Exception in thread \"main\" java.lang.OutOfMemoryError", "\tat kafka.Kafka.main(Kafka.scala:6)", ""})
+  for (const char* line :
+       {"WARN [x] retrying after java.lang.IllegalStateException: only mentioned",
+        "java.io.IOException: Connection to 2 was disconnected",
+        "\tat kafka.server.Sender.send(Sender.scala:1)",
+        "java.util.concurrent.ExecutionException: wrapped", "\tat kafka.Outer.call(Outer.scala:2)",
+        "Caused by: java.lang.IllegalStateException: two", "lines",
+        "\tat java.base/java.util.List.get(List.java:3)",
+        "\tat org.apache.kafka.a.Inner.load(Inner.java:4) ~[kafka.jar:?]",
+        "\tat kafka.Later.run(Later.scala:5)", "\t... 3 more",
+        "Exception in thread \"main\" java.lang.OutOfMemoryError",
+        "\tat kafka.Kafka.main(Kafka.scala:6)",
+        "ERROR [t] Runtime [id=1] Failed to load due to java.lang.RuntimeException: odd", ""})
     if (const auto each = reader.read(line)) found.emplace_back(each->key(), each->is_expected());
-  EXPECT_EQ(found, (decltype(found){{"IOException in Sender.send", true}, {"IllegalStateException in Inner.load", false}, {"OutOfMemoryError in Kafka.main", false}}));
+  EXPECT_EQ(found, (decltype(found){{"IOException in Sender.send", true},
+                                    {"IllegalStateException in Inner.load", false},
+                                    {"OutOfMemoryError in Kafka.main", false},
+                                    {"RuntimeException in Runtime", false}}));
 }
 
 }  // namespace
