@@ -130,7 +130,9 @@ bool MarkerChecks::is_outdated(const Moment& moment,
   if (known == decisions_.end() || !replaced_.contains(moment.header.node)) return false;
   // It may load an old log, or learn late of a commit that its successor has read already.
   return event.progress == history::TransactionDecided::kLoaded
-             ? event.epoch < known->second.epoch
+             ? event.epoch < known->second.epoch ||
+                   (event.epoch == known->second.epoch &&
+                    known->second.node != moment.header.node && event.phase.starts_with("Complete"))
              : known->second.node != moment.header.node;
 }
 

@@ -52,9 +52,10 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
   for (Offset offset = event.start; offset < event.end; ++offset) {
     Record& record = queue.records[offset];
     // As in Kafka, a leader serves its workers until it hears of its successor.
-    if (finished_.excuses("replaced-leader",
-                          record.leader >= 0 && record.leader != moment.header.node &&
-                              cluster().at(event).is_replaced(moment.header.node)))
+    const PartitionState& partition = cluster().at(event);
+    if (finished_.excuses("replaced-leader", partition.is_replaced(moment.header.node) &&
+                                                 partition.term_of(record.leader).epoch >
+                                                     partition.term_of(moment.header.node).epoch))
       continue;
     one_holder_.count_check();
     finished_.count_check();

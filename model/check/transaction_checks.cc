@@ -282,6 +282,7 @@ void TransactionChecks::judge_whole(const Moment& moment, const Transaction& tra
                  fmt::format("all {} records of {} can be read", count, transaction.name),
                  fmt::format("only {} of them were read", seen));
   finding.events = {transaction.ended};
+  if (transaction.ended_ns > 0) finding.since_ns = transaction.ended_ns;
   whole_.violated(std::move(finding));
 }
 

@@ -65,6 +65,10 @@ class Quick(InFolder):
         for name in ("queue-storm", "swarm-everything"):
             self.faultline(0, "run", str(pathlib.Path(SEARCH).parents[1] / f"{name}.json"), "--set", "faults.episodes=2")
 
+    def test_late_markers_and_coordinators_break_no_promise(self):
+        for name in ("marker-to-dead-broker", "late-coordinator"):
+            self.faultline(0, "run", str(pathlib.Path(__file__).resolve().parent / f"episodes/{name}.json"))
+
     def test_a_paused_thread_shows_a_race_and_clears_its_fix(self):
         (self.folder / "race.py").write_text(RACE, encoding="utf-8")
         pauses = ["--set", 'faults.random.budget.thread_pause={"count": 6, "node": "app"}']

@@ -18,22 +18,33 @@ void ClusterDecisions::set_voters(Offset offset, LeaderEpoch epoch, std::vector<
 
 void ClusterDecisions::add(Offset offset, LeaderEpoch epoch, history::PartitionDecided decision) {
   if (offset < committed_end_) return;
-  Pending& pending = pending_[offset];
-  if (epoch >= pending.epoch) pending = {epoch, std::move(decision)};
+  pending_[{offset, epoch}] = std::move(decision);
 }
 
-std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, Offset end) {
-  ends_[node] = end;
+// Only copies that end in the same epoch are known to have the same records.
+std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, Offset end,
+                                                                 const Epochs& epochs) {
+  ends_[node] = {epochs.rbegin()->second, end};
   std::vector<Offset> ends;
-  for (const int32_t voter : voters_) ends.push_back(ends_[voter]);
+  for (const int32_t voter : voters_)
+    ends.push_back(ends_[voter].first == ends_[node].first ? ends_[voter].second : 0);
   std::ranges::sort(ends, std::greater());
   committed_end_ = std::max(committed_end_, ends[ends.size() / 2]);
   std::vector<history::PartitionDecided> committed;
-  while (!pending_.empty() && pending_.begin()->first < committed_end_) {
-    history::PartitionDecided& decision = pending_.begin()->second.decision;
+  while (!pending_.empty() && pending_.begin()->first.first < committed_end_) {
+    auto entry = pending_.extract(pending_.begin());
+    history::PartitionDecided& decision = entry.mapped();
+    const std::tuple election(TopicPartition{decision.topic, decision.partition}, decision.epoch,
+                              decision.leader);
+    const auto later = epochs.upper_bound(entry.key().first);
+    if (later != epochs.begin() &&
+        std::prev(later)->second != entry.key().second) {  // it was replaced
+      if (!elected_.contains(election)) leaders_.erase(election);
+      continue;
+    }
+    elected_.insert(election);
     in_sync_[{decision.topic, decision.partition}] = decision.in_sync;
     committed.push_back(std::move(decision));
-    pending_.erase(pending_.begin());
   }
   return committed;
 }

@@ -24,9 +24,14 @@ class ClusterDecisions {
   void add(Offset offset, LeaderEpoch epoch, history::PartitionDecided decision);
   // A copy of the log lists these voters at `offset` (KIP-853). The latest list applies at once.
   void set_voters(Offset offset, LeaderEpoch epoch, std::vector<int32_t> voters);
+  using Epochs = std::map<Offset, LeaderEpoch>;  // by their first offsets in a copy; not empty
   // The copy of this node now ends at `end`. Returns the decisions that are committed since the
   // last call, in order.
-  std::vector<history::PartitionDecided> advance(int32_t node, Offset end);
+  std::vector<history::PartitionDecided> advance(int32_t node, Offset end, const Epochs& epochs);
+  // Returns whether this leader, or none (-1), has been committed for the epoch.
+  bool is_committed(const TopicPartition& partition, LeaderEpoch epoch, int32_t leader) const {
+    return elected_.contains({partition, epoch, leader});
+  }
 
   // Returns the replicas in sync according to the latest committed decision.
   std::vector<int32_t> in_sync(const TopicPartition& partition) const;
@@ -34,18 +39,14 @@ class ClusterDecisions {
   bool is_new_leader(const TopicPartition& partition, LeaderEpoch epoch, int32_t node);
 
  private:
-  struct Pending {
-    LeaderEpoch epoch = -1;
-    history::PartitionDecided decision;
-  };
-
   std::vector<int32_t> voters_;
   std::pair<LeaderEpoch, Offset> voters_since_{-1, -1};
-  std::map<int32_t, Offset> ends_;  // of the copies, by node
+  std::map<int32_t, std::pair<LeaderEpoch, Offset>> ends_;  // of the copies, by node
   Offset committed_end_ = 0;
-  std::map<Offset, Pending> pending_;
+  std::map<std::pair<Offset, LeaderEpoch>, history::PartitionDecided> pending_;
   std::map<TopicPartition, std::vector<int32_t>> in_sync_;
   std::set<std::tuple<TopicPartition, LeaderEpoch, int32_t>> leaders_;
+  decltype(leaders_) elected_;
 };
 
 }  // namespace faultline::scenarios

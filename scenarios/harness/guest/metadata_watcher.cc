@@ -97,22 +97,41 @@ void MetadataWatcher::look_at_voters(const SegmentBatch& batch) {
 
 void MetadataWatcher::look() {
   if (quorum_text_.empty()) look_at_quorum();
+  end_roles();
+  look_at_log();
+  end_roles();
+}
+
+void MetadataWatcher::end_roles() {
+  std::erase_if(successors_, [this](const auto& each) {
+    const auto& [epoch, leader] = each.second;
+    const bool is_certain = decisions_.is_committed(each.first, epoch, leader);
+    if (is_certain) logs_.end_leader(each.first, epoch);
+    return is_certain;
+  });
+}
+
+void MetadataWatcher::look_at_log() {
   if (log_.was_cut()) {  // read it again: the image may contain what is gone
     log_ = SegmentReader(log_.folder());
     applied_end_ = 0;
+    epochs_.clear();
     image_ = {};
   }
   const std::vector<SegmentBatch> batches = log_.read();
   if (batches.empty()) return;
   Changed changed;
   for (const SegmentBatch& batch : batches) {
+    if (epochs_.empty() || epochs_.rbegin()->second != batch.epoch)
+      epochs_[batch.batch.base_offset] = batch.epoch;
     if (batch.batch.base_offset > applied_end_) load_snapshot(changed);
     if (batch.batch.last_offset < applied_end_) continue;
     look_at_voters(batch);
     apply(batch, changed);
     applied_end_ = batch.batch.last_offset + 1;
   }
-  for (const history::PartitionDecided& decision : decisions_.advance(node_id_, log_.end()))
+  for (const history::PartitionDecided& decision :
+       decisions_.advance(node_id_, log_.end(), epochs_))
     emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
   std::ranges::sort(changed);
   const auto repeated = std::ranges::unique(changed);
@@ -156,8 +175,9 @@ void MetadataWatcher::apply(const SegmentBatch& batch, Changed& changed) {
 
 void MetadataWatcher::take_role(const TopicPartition& partition,
                                 const metadata::PartitionImage& decided) {
+  successors_.erase(partition);
   if (decided.leader != node_id_)
-    logs_.end_leader(partition, decided.leader_epoch);
+    successors_[partition] = {decided.leader_epoch, decided.leader};
   else if (decisions_.is_new_leader(partition, decided.leader_epoch, node_id_))
     logs_.expect_leader(partition, decided.leader_epoch);
 }

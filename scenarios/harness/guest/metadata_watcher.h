@@ -44,6 +44,8 @@ class MetadataWatcher {
  private:
   using Changed = std::vector<std::pair<Uuid, int32_t>>;  // topic and partition
 
+  void look_at_log();
+  void end_roles();
   void look_at_quorum();
   void verify_features();
   void load_snapshot(Changed& changed);
@@ -59,6 +61,9 @@ class MetadataWatcher {
   SegmentReader log_;
   metadata::MetadataImage image_;
   Offset applied_end_ = 0;
+  ClusterDecisions::Epochs epochs_;
+  // Other leaders, with their epochs. This node leads on until they are committed.
+  std::map<TopicPartition, std::pair<LeaderEpoch, int32_t>> successors_;
   std::vector<std::pair<std::string, int16_t>> unverified_features_;
   std::string quorum_text_;
   quorum::Persist quorum_;

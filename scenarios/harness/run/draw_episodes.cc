@@ -16,6 +16,7 @@ namespace faultline::scenarios {
 namespace {
 
 constexpr int64_t kFaultsOfEpisode = 4;
+constexpr Ratio kCascades{1, 6};
 constexpr Ratio kWithRestarts{1, 4};  // a JVM costs as much to start as three other episodes
 
 // The threads of Kafka that share the most state. Controllers have the first four, brokers all but
@@ -36,7 +37,6 @@ class EpisodeDrawer {
  public:
   EpisodeDrawer(const Scenario& scenario, uint64_t seed, int64_t number)
       : scenario_(scenario),
-        number_(number),
         draws_(seed, stream_id("fault.episode"), static_cast<uint64_t>(number)),
         session_(milliseconds(
             std::min<int64_t>(broker_integer(scenario, "broker.session.timeout.ms"), 60'000))) {
@@ -48,24 +48,24 @@ class EpisodeDrawer {
   std::vector<Fault> draw() {
     const EpisodeFocus focus = draw_focus();
     const bool restarts = draws_.chance(kWithRestarts);
+    if (budget_.empty() && !focus.followed.empty() && draws_.chance(kCascades))
+      return draw_cascade(focus, restarts);
     const int64_t count = draws_.between(1, kFaultsOfEpisode);
     std::vector<Fault> faults;
     Duration at;
     for (int64_t i = 0; i < count; ++i) {
       Fault fault = budget_.empty() ? draw_kind(restarts && draws_.chance({2, 3})) : *pick(budget_);
-      fault.episode = number_;
-      fault.id = (number_ - 1) * kFaultsOfEpisode + i + 1;
       if (fault.node.empty() && fault.rack.empty() && fault.role.empty() && fault.groups.empty())
         aim(fault, draws_.chance({4, 5}) ? focus : draw_focus());
       if (fault.node.empty() && fault.rack.empty() && fault.role.empty())
         fault.node = fault.groups.front().front();
       if (i > 0) at = at + draw_gap();
-      fault.at = fault.at_latest = at;
+      fault.at = at;
       if (fault.after == sim::Trigger::kNone && fault.place.empty() && draws_.chance({1, 2}))
         draw_trigger(fault, focus, i > 0);
       if (is_in_budget(faults, fault)) faults.push_back(std::move(fault));
     }
-    draw_lengths(faults);
+    draw_lengths(faults, /*end_together=*/draws_.chance({1, 2}));
     return faults;
   }
 
@@ -103,6 +103,39 @@ class EpisodeDrawer {
     return all.empty() ? EpisodeFocus{"controller", "", &client} : pick(all);
   }
 
+  // The hard case of replication, which independent faults almost never make: a follower misses a
+  // write, the leader fails, and so does its successor, shortly after its election.
+  std::vector<Fault> draw_cascade(const EpisodeFocus& focus, bool restarts) {
+    const bool is_quorum = focus.role == "controller";
+    std::vector<Fault> faults(3);
+    for (Fault& fault : faults) {
+      fault.kind = restarts                ? FaultKind::kKill
+                   : draws_.chance({1, 2}) ? FaultKind::kPause
+                                           : FaultKind::kPartition;
+      fault.role = focus.role;
+      fault.after = focus.trigger;
+    }
+    faults[0].kind = FaultKind::kPartition;
+    faults[0].role = draw_follower(focus);
+    faults[0].cut_from = is_quorum ? sim::CutFrom::kControllers : sim::CutFrom::kBrokers;
+    (focus.trigger == sim::Trigger::kNone ? faults[1].at : faults[1].delay) = sessions(1, 30);
+    faults[2].at = session_ / 2;
+    faults[2].after = is_quorum ? sim::Trigger::kNewController : sim::Trigger::kNewLeader;
+    faults[2].delay = sessions(1, 30);
+    for (Fault& fault : faults) {
+      if (fault.after != sim::Trigger::kNone) fault.within = session_ * 2;
+      if (fault.kind == FaultKind::kKill)
+        fault.restart_after = sessions(200, 350);
+      else
+        fault.duration = sessions(200, 350);
+    }
+    return faults;
+  }
+
+  std::string draw_follower(const EpisodeFocus& focus) {
+    return (draws_.chance({1, 2}) ? "follower of " : "last follower of ") + focus.followed;
+  }
+
   Fault draw_kind(bool restarts) {
     using enum FaultKind;
     using enum sim::CutFrom;
@@ -136,7 +169,7 @@ class EpisodeDrawer {
     } else if (scenario_.cluster.is_alone()) {
       fault.node = scenario_.cluster.brokers.front().id;
     } else if (!focus.followed.empty() && draws_.chance({2, 5})) {
-      fault.role = (draws_.chance({1, 2}) ? "follower of " : "last follower of ") + focus.followed;
+      fault.role = draw_follower(focus);
     } else {
       fault.role = focus.role;
     }
@@ -182,11 +215,10 @@ class EpisodeDrawer {
     });
   }
 
-  // In half of the episodes, all faults last until the cluster has noticed the last one. Lengths
+  // `end_together`: all faults last until the cluster has noticed the last one. Lengths
   // that the budget names are kept.
-  void draw_lengths(std::vector<Fault>& faults) {
+  void draw_lengths(std::vector<Fault>& faults, bool end_together) {
     const Fault standard;
-    const bool end_together = draws_.chance({1, 2});
     const Duration end = faults.back().at + sessions(130, 220);
     for (Fault& fault : faults) {
       Duration length = end - fault.at;
@@ -204,7 +236,6 @@ class EpisodeDrawer {
   }
 
   const Scenario& scenario_;
-  const int64_t number_;
   Draws draws_;
   const Duration session_;
   std::vector<const Fault*> budget_;  // each kind as often as its count says
@@ -213,7 +244,14 @@ class EpisodeDrawer {
 }  // namespace
 
 std::vector<Fault> draw_episode(const Scenario& scenario, uint64_t seed, int64_t number) {
-  return EpisodeDrawer(scenario, seed, number).draw();
+  std::vector<Fault> faults = EpisodeDrawer(scenario, seed, number).draw();
+  int64_t id = (number - 1) * kFaultsOfEpisode;
+  for (Fault& fault : faults) {
+    fault.episode = number;
+    fault.id = ++id;
+    fault.at_latest = fault.at;
+  }
+  return faults;
 }
 
 Duration draw_length(Draws& draws, Duration least, Duration most) {

@@ -11,12 +11,10 @@ namespace faultline::scenarios {
 
 int64_t episode_of(std::span<const PlayedEpisode> episodes, const check::Finding& finding) {
   if (episodes.empty()) return 0;
-  const bool is_late = finding.detected_ns > episodes.back().began_ns + episodes.back().length.ns &&
-                       !finding.events.empty();
+  const bool is_late = finding.detected_ns > episodes.back().began_ns + episodes.back().length.ns;
   int64_t number = 0;
   for (const PlayedEpisode& each : episodes)
-    if (is_late ? each.began <= finding.events.front() : each.began_ns <= finding.detected_ns)
-      number = each.number;
+    if (each.began_ns <= (is_late ? finding.since_ns : finding.detected_ns)) number = each.number;
   return number;
 }
 
@@ -36,7 +34,7 @@ EpisodeChecks::EpisodeChecks(const Scenario& scenario)
 void EpisodeChecks::on_event(const sim::EventView& event) {
   const EventHeader& header = event.header;
   check::deliver(event, [&](const history::EpisodeBegan& began) {
-    episodes_.push_back({began.number, header.id, header.time_ns});
+    episodes_.push_back({began.number, header.time_ns});
   });
   check::deliver(event, [&](const history::EpisodeEnded& ended) {
     if (episodes_.empty()) return;

@@ -15,14 +15,13 @@ namespace faultline::scenarios {
 
 struct PlayedEpisode {
   int64_t number = 0;
-  EventId began = 0;
   int64_t began_ns = 0;
   Duration length{};  // with its recovery
   Duration recovery{};
 };
 
 // Returns the episode in which a finding was detected. If that was after the last one, returns that
-// of its first evidence. Returns 0 for the time before the first.
+// in which it became true. Returns 0 for the time before the first.
 int64_t episode_of(std::span<const PlayedEpisode> episodes, const check::Finding& finding);
 
 class EpisodeChecks final : public sim::EventObserver {

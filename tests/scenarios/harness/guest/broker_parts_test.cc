@@ -252,9 +252,9 @@ TEST(ClusterDecisions, follow_the_latest_voters) {
   decisions.set_voters(4, 1, {2, 3, 4});
   decisions.set_voters(2, 1, {1, 2, 3});  // from a copy that lags
   decisions.add(5, 1, {.topic = "t"});
-  decisions.advance(1, 6);
-  EXPECT_TRUE(decisions.advance(2, 6).empty());
-  EXPECT_EQ(decisions.advance(4, 6).size(), 1U);
+  decisions.advance(1, 6, {{0, 1}});
+  EXPECT_TRUE(decisions.advance(2, 6, {{0, 1}}).empty());
+  EXPECT_EQ(decisions.advance(4, 6, {{0, 1}}).size(), 1U);
 }
 
 TEST(ClusterDecisions, count_when_most_controllers_have_them) {
@@ -263,13 +263,16 @@ TEST(ClusterDecisions, count_when_most_controllers_have_them) {
     return history::PartitionDecided{.topic = "t", .leader = leader, .in_sync = {leader}};
   };
   decisions.add(5, 1, led_by(1));
-  EXPECT_TRUE(decisions.advance(1, 6).empty());
+  EXPECT_TRUE(decisions.advance(1, 6, {{0, 1}}).empty());
   // Another controller leads, and replaces what only the first one had.
   decisions.add(5, 2, led_by(2));
-  EXPECT_TRUE(decisions.advance(2, 6).size() == 1U);
+  EXPECT_TRUE(decisions.advance(2, 6, {{0, 1}, {5, 2}}).empty()) << "the copies differ";
+  EXPECT_EQ(decisions.advance(3, 6, {{0, 1}, {5, 2}}).size(), 1U);
+  EXPECT_TRUE(decisions.is_committed({"t", 0}, 0, 2));
+  EXPECT_FALSE(decisions.is_committed({"t", 0}, 0, 1));
   EXPECT_EQ(decisions.in_sync({"t", 0}), std::vector<int32_t>{2});
   decisions.add(5, 1, led_by(1));
-  EXPECT_TRUE(decisions.advance(3, 6).empty()) << "it is told once";
+  EXPECT_TRUE(decisions.advance(1, 6, {{0, 1}, {5, 2}}).empty()) << "it is told once";
   EXPECT_TRUE(decisions.is_new_leader({"t", 0}, 4, 2));
   EXPECT_FALSE(decisions.is_new_leader({"t", 0}, 4, 2));
 }
