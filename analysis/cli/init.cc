@@ -25,6 +25,7 @@ constexpr std::string_view kTemplate =
   "seed": 1,
   // Behave like Apache Kafka 4.4, even where Faultline has a safer rule.
   "rules": "kafka-4.4",
+  "rules_on": ["restart_alone_at_once"],  // but do not wait 9 s after each crash
   "cluster": { "brokers": ["b1"], "disk": { "file_system": "ext4" } },
   // Kafka's configuration, with Kafka's names, for brokers (cluster.config), topics and clients.
   "topics": { "orders": { "partitions": 1, "config": { "flush.messages": 100 } } },

@@ -78,6 +78,8 @@ Task<Result<void>> ShareConsumer::find_coordinator() {
 }
 
 Task<Result<void>> ShareConsumer::heartbeat(int32_t epoch) {
+  // A lost response may have had an assignment. Kafka repeats it only if it gets the topics again.
+  const bool is_full = epoch == 0 || (epoch > 0 && !coordinator_);
   if (!coordinator_) CO_TRY(co_await find_coordinator());
   const Result<Connection*> connection = co_await cluster_.open(*coordinator_);
   if (!connection) {
@@ -89,7 +91,7 @@ Task<Result<void>> ShareConsumer::heartbeat(int32_t epoch) {
   request.member_id = member_;
   request.member_epoch = epoch;
   if (!config_.rack.empty()) request.rack_id = config_.rack;
-  if (epoch == 0) request.subscribed_topic_names = topics_;
+  if (is_full) request.subscribed_topic_names = topics_;
   const int version = (*connection)->version_of(wire::ApiKey::kShareGroupHeartbeat);
   if (version < 0) co_return fail(ErrorCode::kUnsupported, "the broker has no share groups");
   const Result<wire::ShareGroupHeartbeatResponse> response =

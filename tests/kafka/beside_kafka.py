@@ -254,6 +254,7 @@ def main() -> int:
     parser.add_argument("--only", default="", help="names with commas between them; a template is init:NAME")
     parser.add_argument("--replay", choices=["missing", "different", "all", "none"], default="missing",
                         help="the scenarios that Kafka plays; the others have their outcome from tests/kafka/on_kafka.jsonl")
+    parser.add_argument("--full", action="store_true", help="do not shorten the scenarios that Kafka plays")
     parser.add_argument("--timeout", type=int, default=900, help="seconds for each run of a shipped scenario")
     parser.add_argument("--check", action="store_true", help="fail unless the brokers agree in every scenario")
     parser.add_argument("--real-time", action="store_true", help="run scenarios/beside-kafka on real ports instead")

@@ -111,13 +111,16 @@ class Shipped(unittest.TestCase):
                          shipped.pinned({"cluster": {"brokers": brokers}, "topics": topics}))
 
     def test_rates_fall_by_one_factor_and_only_if_they_are_high(self) -> None:
-        clients = [{"type": "consumer"}, {"type": "producer", "rate": "30/s"}, {"type": "producer", "rate": "10/s"}]
-        for brokers, settings in ((["a"], {}), (["a", "b", "c"], {"clients[1].rate": "15/s", "clients[2].rate": "5/s"})):
-            self.assertEqual(settings, shipped.slowed({"cluster": {"brokers": brokers}, "clients": clients}))
+        clients = [{"type": "consumer"}, {"type": "producer", "rate": "10/s"}, {"type": "producer", "rate": "40/s"}]
+        self.assertEqual({"clients[1].rate": "2/s", "clients[2].rate": "8/s"}, shipped.slowed({"clients": clients}))
+        self.assertEqual({}, shipped.slowed({"clients": clients[:2]}))
 
-    def test_plans_end_before_the_fifth_restart_of_a_node(self) -> None:
-        kills = [{"kind": "kill", "node": node} for node in ("p1", "b1", "b1", "b1", "b1", "b1", "p1")]
-        self.assertEqual([{"kind": "disk_full", "for": "10s"}, *kills[:5]], shipped.shortened([{"kind": "disk_full", "for": "1m"}, *kills], {"p1"}))
+    def test_a_short_plan_has_twelve_seconds_of_faults_and_the_first_restart_of_nodes(self) -> None:
+        kills = [{"kind": "kill", "node": node, "at": at} for node, at in (("c", "3s"), ("b1", "4s"), ("b2", "4s"), ("b3", "5s"), ("c", "1m"))]
+        scenario = {"cluster": {}, "clients": [{"id": "c", "type": "consumer", "start": "20s"}], "operations": [{"at": "500ms"}, {"at": "15s"}]}
+        plan = shipped.shortened(scenario, {"timeline": kills, "set": {}})
+        self.assertEqual((kills[:3], "first 15 s"), (plan["timeline"], shipped.extent(plan)))
+        self.assertEqual(("14s", [{"at": "500ms"}]), (plan["set"]["clients[0].start"], plan["set"]["operations"]))
 
     def test_kafka_plays_only_what_is_missing_changed_or_asked_for(self) -> None:
         options = argparse.Namespace(faultline="", write=True)

@@ -19,9 +19,12 @@ KEPT = pathlib.Path(__file__).with_name("on_kafka.jsonl")
 KAFKA = "kafka-4.4"
 STALL_MS = 8000  # `faultline run` reports no shorter one
 SEEDS_MAX = 12
-RATE_MAX = 40  # of all producers together, per second; half of it with several brokers
-RESTARTS_MAX = 4
-FULL_DISK_MAX_S = 10  # Kafka exits and is started again for as long as its disk is full
+# How a scenario is shortened.
+RATE_MAX = 10  # of all producers together, per second
+FAULTS_S = 12  # from the first fault on
+SETTLE_S = 15
+FULL_DISK_S = 3  # Kafka exits and is started again for as long as its disk is full
+INTERNAL_PARTITIONS = 3
 RESTARTING = ("kill", "stop", "power_loss")
 Json = dict[str, Any]
 
@@ -32,7 +35,7 @@ class Case:
     name: str
     text: str
     plan: Json
-    cost: float  # roughly the processor seconds of Kafka
+    nodes: int
 
     def digest(self) -> str:
         return hashlib.sha256(self.text.encode()).hexdigest()[:12]
@@ -70,27 +73,38 @@ def slowed(scenario: Json) -> Json:
     """Returns settings that lower the rates of all producers by the same factor."""
     rates = {index: float(rate[:-2]) for index, client in enumerate(scenario["clients"])
              if client["type"] == "producer" and (rate := client.get("rate", "100/s")).endswith("/s")}
-    factor = sum(rates.values()) * min(2, len(scenario["cluster"]["brokers"])) / RATE_MAX
+    factor = sum(rates.values()) / RATE_MAX
     return {f"clients[{index}].rate": f"{math.ceil(rate / factor)}/s" for index, rate in rates.items() if factor > 1}
 
 
-def shortened(timeline: list[Json], clients: set[str]) -> list[Json]:
-    """Returns the faults before the first restart of a node that is one too many."""
-    restarts = itertools.accumulate(fault["kind"] in RESTARTING and fault.get("node") not in clients for fault in timeline)
-    return [{**fault, "for": f"{FULL_DISK_MAX_S}s"} if fault["kind"] == "disk_full" and seconds(fault.get("for", "")) > FULL_DISK_MAX_S else fault
-            for fault, count in zip(timeline, restarts, strict=True) if count <= RESTARTS_MAX]
+def shortened(scenario: Json, plan: Json) -> Json:
+    """Returns a plan that Kafka plays in about a minute. Each start of a node costs as much as 20 simulated seconds."""
+    faults, until = plan.get("timeline", []), scenario.get("until", {})
+    end = int(min(seconds(until.get("time", "60s")), FAULTS_S + min((seconds(fault["at"]) for fault in faults), default=0)))
+    clients = {client["id"] for client in scenario["clients"]}
+    restarts = [fault for fault in faults if fault["kind"] in RESTARTING and fault.get("node") not in clients]
+    timeline = [{**fault, "for": f"{FULL_DISK_S}s"} if fault["kind"] == "disk_full" else fault for fault in faults
+                if seconds(fault["at"]) < end and (fault not in restarts or fault["at"] == restarts[0]["at"])]
+    settings = {**plan["set"], **slowed(scenario), "until.time": f"{end}s", "until.settle": f"{SETTLE_S}s"}
+    for topic in ("offsets.topic", "transaction.state.log", "share.coordinator.state.topic"):
+        if f"{topic}.num.partitions" not in scenario["cluster"].get("config", {}):
+            settings[f"cluster.config.{topic}.num.partitions"] = INTERNAL_PARTITIONS
+    settings.update({f"clients[{index}].start": f"{end - 1}s" for index, client in enumerate(scenario["clients"])
+                     if seconds(client.get("start", "")) >= end})
+    if "operations" in scenario:
+        settings["operations"] = [each for each in scenario["operations"] if seconds(each.get("at", "")) < end]
+    return {**plan, "timeline": timeline, "set": settings}
 
 
-def prepare(faultline: str, name: str, text: str) -> Case:
+def prepare(faultline: str, name: str, text: str, is_full: bool = False) -> Case:
     plan = json.loads(ask(faultline, "run", "-", "--plan-out", "-", text=text))
     drawn = plan.get("set", {})
     settings = [f"--set={path}={json.dumps(value)}" for path, value in drawn.items()]
     printed = ask(faultline, "lint", "-", "--canonical", *settings, text=text).splitlines()
     scenario = json.loads("".join(printed[printed.index("{"):]))  # after the warnings
-    plan["set"] = {**drawn, **pinned(scenario), **slowed(scenario), "rules": KAFKA, "cluster.whims": False}
+    plan["set"] = {**drawn, **pinned(scenario), "rules": KAFKA, "cluster.whims": False}
     nodes = len(scenario["cluster"]["brokers"]) + len(scenario["cluster"].get("controllers", []))
-    plan["timeline"] = shortened(plan.get("timeline", []), {client["id"] for client in scenario["clients"]})
-    return Case(name, text, plan, 12 * nodes + 5 * sum(fault["kind"] in RESTARTING for fault in plan["timeline"]))
+    return Case(name, text, plan if is_full else shortened(scenario, plan), nodes)
 
 
 def outcome_of(run: Json) -> Json:
@@ -167,6 +181,13 @@ def cell(outcome: Json) -> str:
     return ", ".join(damage + stalls + ["proves nothing"] * bool(outcome["unknown"])) or "nothing"
 
 
+def extent(plan: Json) -> str:
+    settings = plan.get("set", {})
+    if "until.time" in settings:
+        return f"first {settings['until.time'].removesuffix('s')} s"
+    return "lighter" if any(key.endswith((".rate", ".settle")) for key in settings) else "all"
+
+
 def load_kept() -> dict[str, Json]:
     lines = KEPT.read_text(encoding="utf-8").splitlines() if KEPT.exists() else []
     return {each["name"]: each for each in map(json.loads, lines)}
@@ -178,16 +199,16 @@ def keep(case: Case, real: Json) -> None:
 
 
 def row_of(options: argparse.Namespace, case: Case, replay: str) -> list[str]:
-    """Returns the result and the outcomes of both brokers. `replay` says when Kafka plays."""
+    """Returns the result, how much was played, and the outcomes of both brokers. `replay` says when Kafka plays."""
     if key := refusal(options.faultline, case):
-        return [f"refused: `{key}`", "", ""]
+        return [f"refused: `{key}`", "", "", ""]
     kept = load_kept().get(case.name, {})
     if replay != "all" and kept.get("digest") == case.digest():
         row = judge(options, dataclasses.replace(case, plan=kept["plan"]), kept["outcome"])
         if replay == "none" or row[0] == "agree" or (replay == "missing" and row[0].startswith("differ")):
             return row
     if replay == "none":
-        return ["not played", "", ""]
+        return ["not played", "", "", ""]
     real = play_on_kafka(options, case)
     if options.write:
         keep(case, real)
@@ -197,15 +218,15 @@ def row_of(options: argparse.Namespace, case: Case, replay: str) -> list[str]:
 def judge(options: argparse.Namespace, case: Case, real: Json) -> list[str]:
     ours = real if "failed" in real else play_ours(options, case, real["controller"])
     if "failed" in ours:
-        return [f"not played: {ours['failed']}", "", ""]
+        return [f"not played: {ours['failed']}", "", "", ""]
     found = differences(ours, real)
-    return [f"differ: {', '.join(found)}" if found else "agree", cell(ours), cell(real)]
+    return [f"differ: {', '.join(found)}" if found else "agree", extent(case.plan), cell(ours), cell(real)]
 
 
 def table(rows: dict[str, list[str]]) -> str:
     counts = collections.Counter(row[0].split(":")[0] for row in rows.values())
     return "\n".join([f"Of {len(rows)}: {', '.join(f'{count} {result}' for result, count in sorted(counts.items()))}.", "",
-                      "| scenario | result | Faultline's broker | Apache Kafka |", "|---|---|---|---|",
+                      "| scenario | result | played | Faultline's broker | Apache Kafka |", "|---|---|---|---|---|",
                       *(f"| {' | '.join([name, *rows[name]])} |" for name in sorted(rows, key=lambda each: (rows[each][0][0], each)))])
 
 
@@ -215,9 +236,9 @@ def compare(options: argparse.Namespace) -> dict[str, list[str]]:
     names = options.only.split(",") if options.only else list(texts)
     if unknown := [name for name in names if name not in texts]:
         sys.exit(f"--only {unknown[0]}: expected some of {', '.join(texts)}")
-    cases = [prepare(options.faultline, name, texts[name]) for name in names]
+    cases = [prepare(options.faultline, name, texts[name], options.full) for name in names]
     rows = {}
-    for case in cases if options.only else sorted(cases, key=lambda each: each.cost):
+    for case in cases if options.only else sorted(cases, key=lambda each: each.nodes):
         rows[case.name] = row_of(options, case, options.replay)
         print(" | ".join([case.name, *rows[case.name]]), file=sys.stderr, flush=True)
     return rows

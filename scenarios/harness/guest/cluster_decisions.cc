@@ -16,24 +16,26 @@ void ClusterDecisions::set_voters(Offset offset, LeaderEpoch epoch, std::vector<
   voters_ = std::move(voters);
 }
 
-void ClusterDecisions::add(Offset offset, LeaderEpoch epoch, history::PartitionDecided decision) {
-  if (offset < committed_end_) return;
-  Pending& pending = pending_[offset];
-  if (epoch >= pending.epoch) pending = {epoch, std::move(decision)};
+void ClusterDecisions::add(int32_t node, Offset offset, history::PartitionDecided decision) {
+  if (offset >= committed_end_) copies_[node].pending[offset] = std::move(decision);
 }
 
-std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, Offset end) {
-  ends_[node] = end;
+std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, Offset end,
+                                                                 LeaderEpoch epoch) {
+  Copy& copy = copies_[node];
+  copy.end = end;
+  copy.epoch = epoch;
+  copy.pending.erase(copy.pending.begin(), copy.pending.lower_bound(committed_end_));
   std::vector<Offset> ends;
-  for (const int32_t voter : voters_) ends.push_back(ends_[voter]);
+  for (const int32_t voter : voters_)
+    ends.push_back(copies_[voter].epoch == epoch ? copies_[voter].end : 0);
   std::ranges::sort(ends, std::greater());
-  committed_end_ = std::max(committed_end_, ends[ends.size() / 2]);
+  committed_end_ = std::max(committed_end_, std::min(end, ends[ends.size() / 2]));
   std::vector<history::PartitionDecided> committed;
-  while (!pending_.empty() && pending_.begin()->first < committed_end_) {
-    history::PartitionDecided& decision = pending_.begin()->second.decision;
+  for (const auto& [offset, decision] : copy.pending) {
+    if (offset >= committed_end_) break;
     in_sync_[{decision.topic, decision.partition}] = decision.in_sync;
-    committed.push_back(std::move(decision));
-    pending_.erase(pending_.begin());
+    committed.push_back(decision);
   }
   return committed;
 }

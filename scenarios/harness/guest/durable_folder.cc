@@ -75,14 +75,16 @@ DurableFolder::Names DurableFolder::present_names() const {
   std::error_code error;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder_, error)) {
     const std::string path = entry.path().string();
-    const fs::file_status status = entry.symlink_status(error);
-    if (fs::is_other(status)) continue;  // a socket or a pipe
+    struct stat status{};
+    if (::lstat(path.c_str(), &status) != 0) continue;
+    const mode_t mode = status.st_mode;
+    if (!S_ISREG(mode) && !S_ISDIR(mode) && !S_ISLNK(mode)) continue;  // a socket or a pipe
     Name& name = names[path.substr(folder_.size() + 1)];
-    name.rights = status.permissions();
-    if (entry.is_symlink(error))
+    name.rights = static_cast<fs::perms>(mode) & fs::perms::mask;
+    if (S_ISLNK(mode))
       name.link = fs::read_symlink(entry.path(), error).string();
-    else if (!entry.is_directory(error))
-      name.file = inode_of(path);
+    else if (S_ISREG(mode))
+      name.file = status.st_ino;
   }
   return names;
 }

@@ -104,6 +104,7 @@ void MetadataWatcher::look() {
   }
   const std::vector<SegmentBatch> batches = log_.read();
   if (batches.empty()) return;
+  if (applied_end_ == 0) decisions_.forget(node_id_);
   Changed changed;
   for (const SegmentBatch& batch : batches) {
     if (batch.batch.base_offset > applied_end_) load_snapshot(changed);
@@ -112,8 +113,10 @@ void MetadataWatcher::look() {
     apply(batch, changed);
     applied_end_ = batch.batch.last_offset + 1;
   }
-  for (const history::PartitionDecided& decision : decisions_.advance(node_id_, log_.end()))
-    emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
+  // A new leader commits older records only together with one of its own.
+  if (const LeaderEpoch epoch = batches.back().epoch; epoch >= quorum_.epoch)
+    for (const auto& decision : decisions_.advance(node_id_, log_.end(), epoch))
+      emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
   std::ranges::sort(changed);
   const auto repeated = std::ranges::unique(changed);
   changed.erase(repeated.begin(), repeated.end());
@@ -146,7 +149,7 @@ void MetadataWatcher::apply(const SegmentBatch& batch, Changed& changed) {
         const auto& [topic_id, number] = *partition;
         const metadata::TopicImage& topic = *image_.find_topic(topic_id);
         const metadata::PartitionImage& now = topic.partitions.at(number);
-        decisions_.add(record.offset, batch.epoch,
+        decisions_.add(node_id_, record.offset,
                        {topic.name, number, now.leader, now.leader_epoch, now.partition_epoch,
                         now.isr, now.eligible_leader_replicas, now.leader_recovery_state != 0});
         return {};

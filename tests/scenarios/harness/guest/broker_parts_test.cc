@@ -251,10 +251,10 @@ TEST(ClusterDecisions, follow_the_latest_voters) {
   ClusterDecisions decisions({1, 2, 3});
   decisions.set_voters(4, 1, {2, 3, 4});
   decisions.set_voters(2, 1, {1, 2, 3});  // from a copy that lags
-  decisions.add(5, 1, {.topic = "t"});
-  decisions.advance(1, 6);
-  EXPECT_TRUE(decisions.advance(2, 6).empty());
-  EXPECT_EQ(decisions.advance(4, 6).size(), 1U);
+  for (const int32_t node : {1, 2, 4}) decisions.add(node, 5, {.topic = "t"});
+  decisions.advance(1, 6, 1);
+  EXPECT_TRUE(decisions.advance(2, 6, 1).empty());
+  EXPECT_EQ(decisions.advance(4, 6, 1).size(), 1U);
 }
 
 TEST(ClusterDecisions, count_when_most_controllers_have_them) {
@@ -262,14 +262,18 @@ TEST(ClusterDecisions, count_when_most_controllers_have_them) {
   const auto led_by = [](int32_t leader) {
     return history::PartitionDecided{.topic = "t", .leader = leader, .in_sync = {leader}};
   };
-  decisions.add(5, 1, led_by(1));
-  EXPECT_TRUE(decisions.advance(1, 6).empty());
+  for (const Offset offset : {5, 6}) decisions.add(1, offset, led_by(1));
+  EXPECT_TRUE(decisions.advance(1, 7, 1).empty());
   // Another controller leads, and replaces what only the first one had.
-  decisions.add(5, 2, led_by(2));
-  EXPECT_TRUE(decisions.advance(2, 6).size() == 1U);
+  decisions.add(2, 5, led_by(2));
+  EXPECT_TRUE(decisions.advance(2, 7, 2).empty()) << "the two copies differ";
+  decisions.forget(1);
+  decisions.add(1, 5, led_by(2));
+  EXPECT_EQ(decisions.advance(1, 7, 2).size(), 1U);
   EXPECT_EQ(decisions.in_sync({"t", 0}), std::vector<int32_t>{2});
-  decisions.add(5, 1, led_by(1));
-  EXPECT_TRUE(decisions.advance(3, 6).empty()) << "it is told once";
+  decisions.add(3, 5, led_by(2));
+  for (const int32_t node : {1, 2, 3})
+    EXPECT_TRUE(decisions.advance(node, 8, 2).empty()) << "it is told once";
   EXPECT_TRUE(decisions.is_new_leader({"t", 0}, 4, 2));
   EXPECT_FALSE(decisions.is_new_leader({"t", 0}, 4, 2));
 }
