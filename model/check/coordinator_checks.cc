@@ -66,6 +66,9 @@ void CoordinatorChecks::on(const Moment& moment, const history::TransactionEndin
 // a transaction that took too long, or the reply got lost. A coordinator that loads such an epoch
 // cannot know to which producer it belongs, as in Kafka, because the record does not contain that.
 bool CoordinatorChecks::was_left_behind(const std::string& id) const {
+  if (has_real_brokers_)  // they show only that a coordinator has loaded its log again
+    return std::ranges::any_of(cluster().partitions_of(kTransactionsTopic),
+                               [](const PartitionState& each) { return each.epochs.size() > 1; });
   const auto known = known_.find(id);
   if (known == known_.end()) return false;
   const State& now = known->second.stored;

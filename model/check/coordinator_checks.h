@@ -21,6 +21,7 @@ class CoordinatorChecks final : public Checker {
   CoordinatorChecks(const OpenTransactions& logs, const ReplacedCoordinators& replaced)
       : logs_(logs), replaced_(replaced) {}
 
+  void on(const Moment&, const history::BrokerStarted&) { has_real_brokers_ = true; }
   void on(const Moment& moment, const history::FaultInjected& event);
   void on(const Moment& moment, const history::ClientStarted& event);
   void on(const Moment& moment, const history::IdentityWanted& event);
@@ -83,6 +84,7 @@ class CoordinatorChecks final : public Checker {
   std::map<std::string, std::set<Life>> ending_;
   std::map<Life, std::string> using_;  // the transactional.id of a producer
   bool has_wrong_clocks_ = false;
+  bool has_real_brokers_ = false;
   Judge fencing_{"T6"};
   Judge states_{"T8"};
 };

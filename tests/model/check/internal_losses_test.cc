@@ -58,5 +58,17 @@ TEST_F(InternalLossesTest, a_loss_is_no_excuse_once_the_replica_has_caught_up) {
   EXPECT_FALSE(is_return_excused(2));
 }
 
+TEST(UnwatchedCoordinator, may_fence_a_lone_producer_only_after_it_has_loaded_its_log_again) {
+  for (const int loads : {1, 2}) {
+    Story story;
+    story.tell(1, history::BrokerStarted{"Apache Kafka"});
+    for (int epoch = 0; epoch < loads; ++epoch)
+      story.tell(1, history::LeaderBegan{"__transaction_state", 0, epoch, 0});
+    story.tell(2, history::TransactionBegun{"till"});
+    story.tell(2, history::IdentityLost{"till"});
+    EXPECT_EQ(story.end().property("T6")->violations, loads == 1 ? 1U : 0U);
+  }
+}
+
 }  // namespace
 }  // namespace faultline::check
