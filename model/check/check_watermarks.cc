@@ -38,6 +38,10 @@ class WatermarksChecker final : public Checker {
     batches[event.batch.last_offset] = event.batch.crc;
   }
 
+  // A real leader may be replaced before a fetch response shows its last high watermark.
+  void on(const Moment&, const history::BrokerAcked& event) {
+    if (event.acks < 0) raise(committed_[cluster().at(event)], next_offset(event.last_offset));
+  }
   void on(const Moment& moment, const history::WatermarkMoved& event) {
     Offset& committed = committed_[cluster().at(event)];
     if (!event.in_sync.empty()) {  // of a leader

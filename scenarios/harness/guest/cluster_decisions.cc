@@ -29,7 +29,7 @@ std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, O
   for (const int32_t voter : voters_)
     ends.push_back(ends_[voter].first == ends_[node].first ? ends_[voter].second : 0);
   std::ranges::sort(ends, std::greater());
-  committed_end_ = std::max(committed_end_, ends[ends.size() / 2]);
+  committed_end_ = std::max(committed_end_, std::min(end, ends[ends.size() / 2]));
   std::vector<history::PartitionDecided> committed;
   while (!pending_.empty() && pending_.begin()->first.first < committed_end_) {
     auto entry = pending_.extract(pending_.begin());

@@ -130,9 +130,11 @@ void MetadataWatcher::look_at_log() {
     apply(batch, changed);
     applied_end_ = batch.batch.last_offset + 1;
   }
-  for (const history::PartitionDecided& decision :
-       decisions_.advance(node_id_, log_.end(), epochs_))
-    emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
+  // A new leader commits older records only together with one of its own.
+  if (batches.back().epoch >= quorum_.epoch)
+    for (const history::PartitionDecided& decision :
+         decisions_.advance(node_id_, log_.end(), epochs_))
+      emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
   std::ranges::sort(changed);
   const auto repeated = std::ranges::unique(changed);
   changed.erase(repeated.begin(), repeated.end());

@@ -364,6 +364,20 @@ TEST(ClusterState, resets_a_deleted_topic_once) {
   EXPECT_EQ(orders.leader().epoch, 0);
 }
 
+TEST(Watermarks, an_ack_of_all_replicas_shows_what_a_leader_has_committed) {
+  for (const int16_t acks : {int16_t{-1}, int16_t{1}}) {
+    Tale tale(Options{.scope = CheckSuite::Scope::kCluster});
+    tale.lead(1, 1);
+    tale.append(0);
+    tale.tell(1, BrokerAcked{.topic = "orders", .base_offset = 0, .last_offset = 0, .acks = acks});
+    tale.tell(1, WatermarkMoved{.topic = "orders", .epoch = 2, .offset = 1, .in_sync = {}});
+    const CheckReport report = tale.end();
+    EXPECT_EQ(
+        std::ranges::count(report.property("I1")->findings, "leader-commits-first", &Finding::rule),
+        acks == 1 ? 1 : 0);
+  }
+}
+
 TEST(ShareExemptions, only_a_replaced_leader_may_deliver_what_its_successor_has_finished) {
   for (const int32_t node : {1, 2}) {
     Tale tale(Options{.scope = CheckSuite::Scope::kCluster});
