@@ -32,6 +32,13 @@ bool names_client(const sim::PlannedFault& fault, int32_t brokers) {
            return std::ranges::any_of(group, is_client);
          });
 }
+bool waits_for_events(const sim::PlannedFault& fault) {
+  return fault.episode > 0 || fault.after != sim::Trigger::kNone;
+}
+bool changes_release(const sim::PlannedFault& fault) {
+  return fault.release != sim::BrokerRelease::kSame;
+}
+
 // These settings delete records. In the clients' history, that looks like a loss.
 constexpr const char* kDeleting[] = {"cleanup.policy", "retention.ms", "retention.bytes"};
 
@@ -57,9 +64,7 @@ std::vector<std::string> find_judgeable(const scenarios::Scenario& scenario) {
 std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
                                          const sim::FaultPlan& plan) {
   std::vector<std::string> lines;
-  if (std::ranges::any_of(plan.faults, [](const sim::PlannedFault& each) {
-        return each.episode > 0 || each.after != sim::Trigger::kNone;
-      }))
+  if (std::ranges::any_of(plan.faults, waits_for_events))
     lines.emplace_back(
         "faults: episodes and \"after\" need simulated time; use --brokers instead of --on");
   std::set<FaultKind> refused;
@@ -71,9 +76,6 @@ std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
     are_first &= scenario.cluster.is_voter(i) == (i < 3);
   if (!scenario.cluster.voters.empty() && !are_first)
     lines.emplace_back("cluster.voters: on real nodes, the first brokers are controllers");
-  const auto changes_release = [](const sim::PlannedFault& fault) {
-    return fault.release != sim::BrokerRelease::kSame;
-  };
   if (scenario.cluster.release != sim::BrokerRelease::kSame ||
       std::ranges::any_of(plan.faults, changes_release))
     lines.emplace_back("release: real nodes keep their release; --brokers kafka plays upgrades");

@@ -16,7 +16,7 @@ class WatermarksChecker final : public Checker {
   // A real leader shows its high watermark only in responses, and no client may be fetching.
   void on(const Moment&, const history::BrokerAcked& event) {
     const PartitionState& partition = cluster().at(event);
-    if (partition.decided.in_sync.size() == 1 && !has_watermarks_)
+    if ((partition.decided.in_sync.size() == 1 || event.acks < 0) && !has_watermarks_)
       raise(committed_[partition], next_offset(event.last_offset));
   }
   void on(const Moment&, const history::BrokerStarted&) { has_watermarks_ = false; }
@@ -38,10 +38,6 @@ class WatermarksChecker final : public Checker {
     batches[event.batch.last_offset] = event.batch.crc;
   }
 
-  // A real leader may be replaced before a fetch response shows its last high watermark.
-  void on(const Moment&, const history::BrokerAcked& event) {
-    if (event.acks < 0) raise(committed_[cluster().at(event)], next_offset(event.last_offset));
-  }
   void on(const Moment& moment, const history::WatermarkMoved& event) {
     Offset& committed = committed_[cluster().at(event)];
     if (!event.in_sync.empty()) {  // of a leader

@@ -39,6 +39,12 @@ class Case(unittest.TestCase):
 
 
 class Quick(Case):
+    def test_an_outage_of_many_topics_costs_little_more_than_their_traffic(self):
+        def seconds(*timeline):
+            return self.usage(self.scenario({"count": 600, "replication": 1}, {"rate": "200/s"}, cluster={"brokers": 1},
+                                            faults={"timeline": timeline}, until={"time": "20s", "settle": "5s"})).ru_utime
+        self.assertLess(seconds({"at": "5s", "kind": "kill", "restart_after": "never"}), 8 * seconds())
+
     def test_refusals_say_what_to_reduce(self):
         self.assertIn("reduce the number of clients", self.call("run", self.scenario(client={"count": 10_001}), code=64))
         self.assertIn("or their partitions", self.call("run", self.scenario({"count": 21, "partitions": 10_000}), code=64))

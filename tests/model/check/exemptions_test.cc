@@ -368,6 +368,7 @@ TEST(Watermarks, an_ack_of_all_replicas_shows_what_a_leader_has_committed) {
   for (const int16_t acks : {int16_t{-1}, int16_t{1}}) {
     Tale tale(Options{.scope = CheckSuite::Scope::kCluster});
     tale.lead(1, 1);
+    tale.tell(1, BrokerStarted{"Apache Kafka"});
     tale.append(0);
     tale.tell(1, BrokerAcked{.topic = "orders", .base_offset = 0, .last_offset = 0, .acks = acks});
     tale.tell(1, WatermarkMoved{.topic = "orders", .epoch = 2, .offset = 1, .in_sync = {}});
