@@ -71,7 +71,7 @@ TEST(PlanFile, mistakes_are_shown_where_they_stand_in_the_plan) {
             "\"kill\"?\n"
             "     2 |   \"timeline\": [{ \"at\": \"1s\", \"kind\": \"kil\" }]\n"
             "       |                                      ^\n"
-            "       = there are 28 values: `faultline lint --keys` lists them\n");
+            "       = there are 29 values: `faultline lint --keys` lists them\n");
   const std::string path = message("{\"timeline\": [],\n \"set\": {\"clients[id=p9].acks\": 1}}");
   EXPECT_TRUE(
       path.starts_with("plan.json:2:18 error  clients: the list has no item with id \"p9\""))

@@ -31,6 +31,7 @@ std::string random_fault(size_t number, bool three_brokers) {
   const auto kind = *rc::gen::suchThat(
       rc::gen::inRange<size_t>(0, fault_kind_words().size()), [three_brokers](size_t drawn) {
         const auto drawn_kind = static_cast<FaultKind>(drawn);
+        if (drawn_kind == FaultKind::kThreadPause) return false;  // only for real programs
         return three_brokers ||
                (drawn_kind != FaultKind::kDiskReplaced && drawn_kind != FaultKind::kDiskDeath);
       });
@@ -49,7 +50,7 @@ std::string random_fault(size_t number, bool three_brokers) {
     case FaultKind::kBitRot: text += maybe(", \"times\": 3, \"files\": \".index\""); break;
     default: break;
   }
-  return text + "}";
+  return text + maybe(R"(, "after": "new-leader", "delay": "5ms", "within": "2s")") + "}";
 }
 
 std::string random_client(size_t number) {
