@@ -25,8 +25,9 @@ std::string kafka_version_in(const fs::path& folder) {
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error)) {
     const std::string name = entry.path().stem();
     // Builds have versions such as 4.5.0-SNAPSHOT or 8.1.0-ccs.
-const bool is_attachment = name.ends_with("-test") || name.ends_with("-sources") || name.ends_with("doc");
-if (name.starts_with(kKafkaJar) && entry.path().extension() == ".jar" && !is_attachment)
+    const bool is_attachment =
+        name.ends_with("-test") || name.ends_with("-sources") || name.ends_with("doc");
+    if (name.starts_with(kKafkaJar) && entry.path().extension() == ".jar" && !is_attachment)
       return name.substr(kKafkaJar.size());
   }
   return {};
@@ -98,8 +99,12 @@ Result<KafkaRelease> find_kafka(std::string_view version) {
                 "there is no `java` in the PATH; Apache Kafka needs Java 17 or later "
                 "(Debian: apt install default-jre-headless)");
   const char* const home = std::getenv("KAFKA_HOME");
-  if (version.empty() && home != nullptr && *home != '\0' && kafka_version_in(fs::path(home) / "libs").empty())
-    return fail(ErrorCode::kNotFound, fmt::format("KAFKA_HOME is {}, but it has no libs/{}VERSION.jar; it must name an unpacked release or build", home, kKafkaJar));
+  if (version.empty() && home != nullptr && *home != '\0' &&
+      kafka_version_in(fs::path(home) / "libs").empty())
+    return fail(ErrorCode::kNotFound,
+                fmt::format("KAFKA_HOME is {}, but it has no libs/{}VERSION.jar; it must name an "
+                            "unpacked release or build",
+                            home, kKafkaJar));
   std::string looked;
   std::set<fs::path> seen;
   for (const fs::path& named : kafka_folders()) {
