@@ -134,7 +134,7 @@ class GuestProgram final : public sim::Program {
     auto started = Tracer::start(options_.command, all_held_calls(options_), {random, ticks});
     if (!started) return started.error().detail;
     tracer_ = std::move(*started);
-    system_.emplace(env_, options_, *tracer_, observer_.get());
+    system_ = std::make_unique<System>(env_, options_, *tracer_, observer_.get());
     system_->on_thread = [this](Thread& thread) { scope_.spawn(live(&thread)); };
     Thread& first = system_->processes.begin(tracer_->first_thread());
     const auto open = [&](int descriptor, std::unique_ptr<File> file) {
@@ -299,7 +299,7 @@ class GuestProgram final : public sim::Program {
   const Options options_;
   const std::unique_ptr<GuestObserver> observer_;
   std::unique_ptr<Tracer> tracer_;
-  std::optional<System> system_;
+  std::unique_ptr<System> system_;
   std::optional<ProgramEnded> end_;
   ThreadPauses pauses_;
   Notifier ended_;

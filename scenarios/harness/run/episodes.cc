@@ -8,18 +8,18 @@
 namespace faultline::scenarios {
 
 Episodes::Episodes(const Scenario& scenario, const sim::FaultPlan& plan, sim::World& world,
-                   const check::CheckSuite& checks, MonitorSignals& monitor, Notes notes)
+                   const check::CheckSuite& checks, Links links)
     : world_(world),
       checks_(checks),
-      monitor_(monitor),
-      notes_(std::move(notes)),
+      monitor_(links.monitor),
+      links_(std::move(links)),
       bounds_(recovery_bounds_of(scenario)),
       begin_(world.kernel().now()),
       since_(begin_ + seconds(2)) {
   for (const sim::PlannedFault& fault : plan.faults)
     if (fault.episode > 0) left_.insert(fault.episode);
   const auto count = static_cast<int32_t>(broker_integer(scenario, "offsets.topic.num.partitions"));
-  monitor.is_coordinator = [&checks, count](const std::string& group, int32_t node) {
+  monitor_.is_coordinator = [&checks, count](const std::string& group, int32_t node) {
     return checks.cluster()
                .at(std::string(check::kOffsetsTopic), groups::partition_of_group(group, count))
                .decided.leader == node;
@@ -62,7 +62,7 @@ void Episodes::end(const Unhealed& unhealed, const check::Bound& bound) {
   const Instant now = world_.kernel().now();
   const bool has_recovered = unhealed.rule.empty();
   if (number_ > 0) {
-    notes_.ended(
+    links_.ended(
         {(now - healed_).ns, unhealed.rule, unhealed.observed, has_recovered ? "" : bound.text()});
     ++played_;
     expected_ = (now - begin_) / played_ * (played_ + std::ssize(left_));
@@ -71,7 +71,7 @@ void Episodes::end(const Unhealed& unhealed, const check::Bound& bound) {
   }
   if (!has_recovered || left_.empty()) return enter(Phase::kDone);
   number_ = left_.extract(left_.begin()).value();
-  notes_.began({number_});
+  links_.began({number_});
   world_.begin_episode(number_);
   enter(Phase::kFaults);
 }

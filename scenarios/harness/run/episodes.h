@@ -17,14 +17,15 @@ namespace faultline::scenarios {
 
 class Episodes {
  public:
-  struct Notes {
+  struct Links {
+    MonitorSignals& monitor;
     std::function<void(const history::EpisodeBegan&)> began;
     std::function<void(const history::EpisodeEnded&)> ended;
   };
 
   // The clients have just been started. All references must outlive this object.
   Episodes(const Scenario& scenario, const sim::FaultPlan& plan, sim::World& world,
-           const check::CheckSuite& checks, MonitorSignals& monitor, Notes notes);
+           const check::CheckSuite& checks, Links links);
 
   // Call it at short, regular intervals. Stops the kernel if the cluster does not work even before
   // the first fault.
@@ -43,7 +44,7 @@ class Episodes {
   sim::World& world_;
   const check::CheckSuite& checks_;
   MonitorSignals& monitor_;
-  const Notes notes_;
+  const Links links_;
   const RecoveryBounds bounds_;
   const Instant begin_;
   std::set<int64_t> left_;

@@ -274,8 +274,8 @@ class Run {
 
   void start_episodes() {
     const auto noted = [this](const auto& event) { note(event); };
-    episodes_ = std::make_unique<Episodes>(scenario_, result_.plan, world_, checks_, monitor_,
-                                           Episodes::Notes{noted, noted});
+    episodes_ = std::make_unique<Episodes>(scenario_, result_.plan, world_, checks_,
+                                           Episodes::Links{monitor_, noted, noted});
     run_nodes_.start_monitor(monitor_);
     step_episodes();
   }
@@ -477,8 +477,10 @@ RunResult Session::finish() {
   });
   result.plan_class = classify(state.scenario, result.plan);
   result.ledger = state.ledger.report();
+  std::optional<check::CheckSuite>& checks = state.checks;
+  ASSERT(checks.has_value());
   result.report = conclude(state.scenario, result.plan_class, result.ledger,
-                           state.episodes->added_to(state.checks->report()));
+                           state.episodes->added_to(checks->report()));
   result.episodes = state.episodes->episodes();
   if (!state.scenario.cluster.has_own_brokers() && !result.stopped_because.empty() &&
       result.report.verdict == check::Verdict::kUnknown)

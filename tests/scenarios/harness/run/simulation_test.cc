@@ -297,6 +297,7 @@ TEST(Simulation, the_rules_of_kafka_4_1_lose_what_it_loses) {
     text << file.rdbuf();
     Scenario scenario = parsed(text.str());
     scenario.rules_off.clear();
+    scenario.rules_on.emplace_back("restart_alone_at_once");  // the faults are timed for that
     const auto verdict = [&] {
       return run_scenario(scenario, {.seed = scenario.seed}).report.verdict;
     };
