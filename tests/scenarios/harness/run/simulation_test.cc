@@ -297,7 +297,8 @@ TEST(Simulation, the_rules_of_kafka_4_1_lose_what_it_loses) {
     text << file.rdbuf();
     Scenario scenario = parsed(text.str());
     scenario.rules_off.clear();
-    scenario.rules_on.emplace_back("restart_alone_at_once");  // the faults are timed for that
+    // These shrunk runs are over before Kafka would have restarted, or begun its retention.
+    scenario.rules_on = {"restart_alone_at_once", "start_log_tasks_early"};
     const auto verdict = [&] {
       return run_scenario(scenario, {.seed = scenario.seed}).report.verdict;
     };
