@@ -37,6 +37,11 @@ constexpr int kIdleLooksMax = 20;  // from then on, each poll takes a millisecon
 // So does each poll of a thread that has only woken itself this often. Kafka's sender of
 // transaction markers does that for as long as a leader is down.
 constexpr int kOwnWakeupsFree = 20;
+// Reads of the clock become slower, too, if a thread makes no other call. Kafka's brokers spin like
+// that while they cannot reach a controller.
+constexpr Duration kClockReadsFree = microseconds(500);
+constexpr Duration kClockSlowdownStep = microseconds(25);
+constexpr int64_t kClockSlowdownMax = 200;
 // A thread that polls this often in a second but rarely finds anything is reported. Threads
 // that wait for the next event poll less often, even if they wait only some milliseconds.
 constexpr int kVainLooksMin = 500;
@@ -48,6 +53,8 @@ bool looks_for_events(int64_t call) {
                                 SYS_ppoll,      SYS_select,      SYS_pselect6,     SYS_sched_yield};
   return std::ranges::find(kLooks, call) != std::end(kLooks);
 }
+
+bool reads_clock(int64_t call) { return call == SYS_clock_gettime || call == SYS_gettimeofday; }
 
 // Calls that only ask about paths. Their number depends on how deep a directory lies, because
 // programs resolve paths part by part. They take no time and give other threads no turn, so that a
@@ -171,14 +178,23 @@ class GuestProgram final : public sim::Program {
   }
 
   Task<void> live(Thread* thread) {
+    Duration spun;  // how long the thread has only read clocks, without the slowdown
     while (!end_ && !thread->process.end_status && !is_halted()) {
       if (!std::exchange(thread->keeps_turn, false))
-        system_->clock.show(tracer_->clocks(), /*holds_reads=*/pauses_.is_waiting());
+        system_->clock.show(tracer_->clocks(),
+                            /*holds_reads=*/pauses_.is_waiting() && spun <= kClockReadsFree);
       const Stop stop = tracer_->run(thread->real);
-      const Duration reading = system_->clock.take_back(tracer_->clocks());
+      Duration reading = system_->clock.take_back(tracer_->clocks());
       switch (stop) {
         case Stop::kCall: {
           thread->call = tracer_->call();
+          spun = reads_clock(thread->call.number) ? spun + std::max(reading, options_.call_time)
+                                                  : Duration{};
+          if (spun > kClockReadsFree) {
+            thread->looks.in_vain += static_cast<int>(reading.ns / GuestClock::kReadPriceNs);
+            count_look(*thread, /*has_found=*/false);
+            reading.ns *= std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax);
+          }
           const bool goes_on = co_await serve(thread, processor_.local_time() + reading);
           if (!goes_on) co_return look_for_end();
           break;
@@ -273,7 +289,7 @@ class GuestProgram final : public sim::Program {
     const Caller caller{.system = *system_, .thread = thread};
     const bool is_of_counter =
         (call == SYS_read || call == SYS_write) && caller.file_as<CounterFile>() != nullptr;
-    if (is_of_counter || is_woken || call == SYS_clock_gettime || call == SYS_gettimeofday)
+    if (is_of_counter || is_woken || reads_clock(call))
       return own_wakeups_[thread.id] += call == SYS_write ? 1 : 0;
     own_wakeups_.erase(thread.id);
     return 0;

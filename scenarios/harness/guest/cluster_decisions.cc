@@ -43,7 +43,10 @@ std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, O
       continue;
     }
     elected_.insert(election);
-    in_sync_[{decision.topic, decision.partition}] = decision.in_sync;
+    // The list is empty if all replicas are fenced. A leader that is cut off still uses an older
+    // one.
+    if (!decision.in_sync.empty())
+      in_sync_[{decision.topic, decision.partition}] = decision.in_sync;
     committed.push_back(std::move(decision));
   }
   return committed;

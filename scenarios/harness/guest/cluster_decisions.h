@@ -28,12 +28,13 @@ class ClusterDecisions {
   // The copy of this node now ends at `end`. Returns the decisions that are committed since the
   // last call, in order.
   std::vector<history::PartitionDecided> advance(int32_t node, Offset end, const Epochs& epochs);
+  Offset committed_end() const { return committed_end_; }
   // Returns whether this leader, or none (-1), has been committed for the epoch.
   bool is_committed(const TopicPartition& partition, LeaderEpoch epoch, int32_t leader) const {
     return elected_.contains({partition, epoch, leader});
   }
 
-  // Returns the replicas in sync according to the latest committed decision.
+  // Returns the replicas in sync according to the latest committed decision that lists any.
   std::vector<int32_t> in_sync(const TopicPartition& partition) const;
   // Returns false if the node was already known to lead the partition in this epoch.
   bool is_new_leader(const TopicPartition& partition, LeaderEpoch epoch, int32_t node);

@@ -109,7 +109,7 @@ void LogWatcher::recover(const TopicPartition& id, Log& log, Offset stored_start
 
 void LogWatcher::look() {
   for (auto& [id, log] : logs_) look_at(id, log);
-  look_at_epochs();
+  if (has_joined_) look_at_epochs();
 }
 
 void LogWatcher::name_changed(const std::string& path) {
@@ -201,6 +201,8 @@ void LogWatcher::look_at_watermarks() {
   for (const auto& [id, offset] : watermarks_) {
     const auto followed = followed_.find(id);
     if (followed == followed_.end() || !logs_.contains(id)) continue;
+    // A former leader may have committed records that none of its responses has shown.
+    if (offset <= logs_.at(id).led_end) continue;
     const auto last = before.find(id);
     if (last != before.end() && last->second == offset) continue;
     emit(probe_, entity_of(id),
@@ -265,13 +267,14 @@ void LogWatcher::look_at(const TopicPartition& id, Log& log) {
     if (is_new && each.batch.last_offset < log.end) continue;  // copied from another disk
     log.end = each.batch.last_offset + 1;
     report_appended(id, each);
+    if (each.epoch == log.led_epoch) log.led_end = log.end;
   }
 }
 
 void LogWatcher::report_appended(const TopicPartition& id, const SegmentBatch& each) {
   if (each.is_transactional) bounds_[id].has_transactions = true;
   const auto expected = expected_.find(id);
-  if (expected != expected_.end() && each.epoch >= expected->second)
+  if (has_joined_ && expected != expected_.end() && each.epoch >= expected->second)
     begin_leader(id, each.batch.base_offset);
   if (each.position == 0)
     emit(probe_, entity_of(id),
@@ -294,7 +297,9 @@ void LogWatcher::synced(const std::string& path) {
 }
 
 void LogWatcher::expect_leader(const TopicPartition& partition, LeaderEpoch epoch) {
-  expected_[partition] = epoch;
+  const auto log = logs_.find(partition);
+  if (log == logs_.end() || !led_.contains(partition) || log->second.led_epoch != epoch)
+    expected_[partition] = epoch;
 }
 
 void LogWatcher::confirm_leader(const TopicPartition& partition) {
@@ -305,6 +310,10 @@ void LogWatcher::begin_leader(const TopicPartition& id, Offset end) {
   led_.insert(id);
   followed_.erase(id);
   const LeaderEpoch epoch = expected_.extract(id).mapped();
+  if (const auto log = logs_.find(id); log != logs_.end()) {
+    log->second.led_epoch = epoch;
+    log->second.led_end = end;
+  }
   emit(probe_, entity_of(id), history::LeaderBegan{id.topic, id.partition, epoch, end});
 }
 

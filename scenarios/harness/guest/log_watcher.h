@@ -47,6 +47,9 @@ class LogWatcher {
   // may take some time until it knows: the event is emitted when it has stored the start of that
   // epoch, before the first record of that epoch, or when confirm_leader() is called.
   void expect_leader(const TopicPartition& partition, LeaderEpoch epoch);
+  // Until it has joined the cluster, a process of Kafka takes the roles of its predecessor, but
+  // serves no requests. Its files then show no leader.
+  void join() { has_joined_ = true; }
   // The broker has sent a response that only a leader sends.
   void confirm_leader(const TopicPartition& partition);
   void end_leader(const TopicPartition& partition, LeaderEpoch epoch);
@@ -66,6 +69,9 @@ class LogWatcher {
     bool is_compacted = false;
     int64_t retention_ms = -1;
     int64_t retention_bytes = -1;
+    // The last epoch in which this broker was the leader, and the end of that epoch.
+    LeaderEpoch led_epoch = -1;
+    Offset led_end = 0;
   };
   std::string folder_of(const TopicPartition& id) const;
   void recover(const TopicPartition& id, Log& log, Offset stored_start);
@@ -85,6 +91,7 @@ class LogWatcher {
   const bool is_alone_;  // checkers then take a deleted log for a deleted topic
   std::map<TopicPartition, Log> logs_;
   std::map<TopicPartition, LeaderEpoch> expected_;  // epochs that it will lead in
+  bool has_joined_ = false;
   std::set<TopicPartition> led_;
   std::map<TopicPartition, LeaderEpoch> followed_;  // epochs of other leaders
   log::OffsetCheckpoint watermarks_;                // as last stored

@@ -37,6 +37,7 @@ MetadataWatcher::MetadataWatcher(Probe& probe, int32_t node_id, const std::strin
       node_id_(node_id),
       quorum_file_(data + kMetadataFolder + "/" + quorum::kQuorumStateFile),
       decisions_(decisions),
+      started_at_(decisions.committed_end()),
       logs_(logs),
       log_(data + kMetadataFolder) {}
 
@@ -135,6 +136,9 @@ void MetadataWatcher::look_at_log() {
     for (const history::PartitionDecided& decision :
          decisions_.advance(node_id_, log_.end(), epochs_))
       emit(probe_, history::partition_entity(decision.topic, decision.partition), decision);
+  const auto own = image_.brokers.find(node_id_);
+  if (own != image_.brokers.end() && own->second.epoch >= started_at_ && !own->second.is_fenced)
+    logs_.join();
   std::ranges::sort(changed);
   const auto repeated = std::ranges::unique(changed);
   changed.erase(repeated.begin(), repeated.end());

@@ -57,6 +57,7 @@ class MetadataWatcher {
   const int32_t node_id_;
   const std::string quorum_file_;
   ClusterDecisions& decisions_;
+  const Offset started_at_;  // earlier registrations are those of other processes
   LogWatcher& logs_;
   SegmentReader log_;
   metadata::MetadataImage image_;

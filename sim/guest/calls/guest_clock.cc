@@ -8,7 +8,6 @@
 namespace faultline::guest {
 namespace {
 
-constexpr int64_t kReadPriceNs = 50;
 constexpr int64_t kReadsMax = 1000;  // after that many reads, other threads get a turn
 
 }  // namespace

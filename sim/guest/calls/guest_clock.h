@@ -13,6 +13,8 @@ namespace faultline::guest {
 
 class GuestClock {
  public:
+  static constexpr int64_t kReadPriceNs = 50;
+
   explicit GuestClock(Env& env) : env_(env) {}
 
   // Writes the time to the page, before a thread runs.

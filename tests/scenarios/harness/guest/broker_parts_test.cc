@@ -214,6 +214,33 @@ TEST_F(Deletions, do_not_include_a_move_to_another_disk) {
   EXPECT_EQ(events_.all<history::LogAppended>().size(), 1U);
 }
 
+using WatchedLeaders = Deletions;
+
+TEST_F(WatchedLeaders, begin_once_and_only_after_their_process_has_joined) {
+  LogWatcher watcher = watch({});
+  append("t-0/leader-epoch-checkpoint", "0\n1\n7 5\n");
+  for (const size_t begun : {0U, 1U, 1U}) {
+    watcher.expect_leader({"t", 0}, 7);
+    watcher.look();
+    EXPECT_EQ(events_.all<history::LeaderBegan>().size(), begun);
+    watcher.join();
+  }
+}
+
+TEST_F(WatchedLeaders, may_store_their_own_watermark_after_they_were_replaced) {
+  LogWatcher watcher = watch({});
+  watcher.expect_leader({"t", 0}, 7);
+  watcher.confirm_leader({"t", 0});
+  watcher.end_leader({"t", 0}, 8);
+  for (const std::string offset : {"5", "6"}) {
+    append("replication-offset-checkpoint.tmp", "0\n1\nt 0 " + offset + "\n");
+    rename(watcher, "replication-offset-checkpoint.tmp", "replication-offset-checkpoint");
+  }
+  const auto moved = events_.all<history::WatermarkMoved>();
+  ASSERT_EQ(moved.size(), 1U);
+  EXPECT_EQ(moved[0].offset, 6);
+}
+
 TEST(BrokerOutput, has_its_error_before_the_lines_of_the_shutdown) {
   EXPECT_EQ(error_in("ERROR [main] Exiting\na.BException: b\n\tat x\nCaused by: c.DError: d\nINFO "
                      "shut down\n"),
@@ -245,6 +272,14 @@ TEST(ShareDeliveries, end_only_for_an_observed_reason) {
   for (const auto& each : events.all<history::ShareEnded>())
     ends += each.member + " " + each.reason + " " + each.state + "; ";
   EXPECT_EQ(ends, "b timeout available; c released archived; c confirmed archived; ");
+}
+
+TEST(ClusterDecisions, keep_the_last_replica_in_sync_when_all_are_fenced) {
+  ClusterDecisions decisions({1});
+  decisions.add(1, 1, {.topic = "t", .in_sync = {2}});
+  decisions.add(2, 1, {.topic = "t"});
+  EXPECT_EQ(decisions.advance(1, 3, {{0, 1}}).size(), 2U);
+  EXPECT_EQ(decisions.in_sync({"t", 0}), std::vector{2});
 }
 
 TEST(ClusterDecisions, follow_the_latest_voters) {
