@@ -303,7 +303,10 @@ Cause ClientCauses::of_fault(const SeenFault& fault, const Waiting& waiting, int
     const bool is_silent = is_stranded || (is_link && fault.what != "connection_reset") ||
                            fault.what == "power_loss" || fault.what == "pause";
     const int64_t asked_ns = std::min(std::max(fault.begun_ns, waiting.since_ns), fault.healed_ns);
-    if (is_silent && now_ns_ <= asked_ns + timeout_ns + bounds().service.ns())
+    // A leader responds as soon as its pause is over.
+    const bool has_resumed = fault.what == "pause" && node == waiting.partition->decided.leader &&
+                             !fault.lasts() && now_ns_ > fault.healed_ns + bounds().service.ns();
+    if (is_silent && !has_resumed && now_ns_ <= asked_ns + timeout_ns + bounds().service.ns())
       return client_waits(setup, "a response that " + causes_.names({node}) + " could not send",
                           "request.timeout.ms", setup.request_timeout_ns);
     if (!fault.lasts() && fault.healed_ns >= waiting.since_ns &&

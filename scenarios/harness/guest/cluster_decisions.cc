@@ -37,11 +37,8 @@ std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, O
     const std::tuple election(TopicPartition{decision.topic, decision.partition}, decision.epoch,
                               decision.leader);
     const auto later = epochs.upper_bound(entry.key().first);
-    if (later != epochs.begin() &&
-        std::prev(later)->second != entry.key().second) {  // it was replaced
-      if (!elected_.contains(election)) leaders_.erase(election);
-      continue;
-    }
+    if (later != epochs.begin() && std::prev(later)->second != entry.key().second)
+      continue;  // it was replaced
     elected_.insert(election);
     // The list is empty if all replicas are fenced. A leader that is cut off still uses an older
     // one.
@@ -55,11 +52,6 @@ std::vector<history::PartitionDecided> ClusterDecisions::advance(int32_t node, O
 std::vector<int32_t> ClusterDecisions::in_sync(const TopicPartition& partition) const {
   const auto found = in_sync_.find(partition);
   return found == in_sync_.end() ? std::vector<int32_t>() : found->second;
-}
-
-bool ClusterDecisions::is_new_leader(const TopicPartition& partition, LeaderEpoch epoch,
-                                     int32_t node) {
-  return leaders_.emplace(partition, epoch, node).second;
 }
 
 }  // namespace faultline::scenarios

@@ -36,8 +36,6 @@ class ClusterDecisions {
 
   // Returns the replicas in sync according to the latest committed decision that lists any.
   std::vector<int32_t> in_sync(const TopicPartition& partition) const;
-  // Returns false if the node was already known to lead the partition in this epoch.
-  bool is_new_leader(const TopicPartition& partition, LeaderEpoch epoch, int32_t node);
 
  private:
   std::vector<int32_t> voters_;
@@ -46,8 +44,7 @@ class ClusterDecisions {
   Offset committed_end_ = 0;
   std::map<std::pair<Offset, LeaderEpoch>, history::PartitionDecided> pending_;
   std::map<TopicPartition, std::vector<int32_t>> in_sync_;
-  std::set<std::tuple<TopicPartition, LeaderEpoch, int32_t>> leaders_;
-  decltype(leaders_) elected_;
+  std::set<std::tuple<TopicPartition, LeaderEpoch, int32_t>> elected_;
 };
 
 }  // namespace faultline::scenarios

@@ -94,17 +94,29 @@ void LogWatcher::recover(const TopicPartition& id, Log& log, Offset stored_start
       .partition = id.partition,
       .was_clean = std::filesystem::exists(log.reader.folder() + kCleanMarker, ignored),
       .scanned = {}};
-  for (const SegmentBatch& each : log.reader.read()) recovered.scanned.push_back(each.batch);
+  // Writes are noticed at the next send. Those just before a crash are reported after the recovery.
+  Offset& reported =
+      bounds_[id].reported_ends.emplace(directories_.front(), INT64_MAX).first->second;
+  std::vector<SegmentBatch> unreported;
+  for (const SegmentBatch& each : log.reader.read()) {
+    if (each.batch.base_offset >= std::max(stored_start, reported))
+      unreported.push_back(each);
+    else
+      recovered.scanned.push_back(each.batch);
+  }
   log.reader.ignore_unread();
   // A power loss may have undone a compaction.
   report_compacted(id, log.reader.closed_before(bounds_[id].compacted_end));
   log.is_there = true;
   recovered.start_offset = log.start = std::max(stored_start, log.reader.start());
   recovered.end_offset = log.end = std::max(log.start, log.reader.end());
+  if (!unreported.empty()) recovered.end_offset = unreported.front().batch.base_offset;
   const auto watermark = watermarks_.find(id);
   if (watermark != watermarks_.end())
-    recovered.high_watermark = std::min(watermark->second, log.end);
+    recovered.high_watermark = std::min(watermark->second, recovered.end_offset);
+  reported = recovered.end_offset;
   emit(probe_, entity_of(id), recovered);
+  for (const SegmentBatch& each : unreported) report_appended(id, each);
 }
 
 void LogWatcher::look() {
@@ -194,15 +206,19 @@ void LogWatcher::report_compacted(const TopicPartition& id,
   }
 }
 
+void LogWatcher::show_watermark(const TopicPartition& partition, Offset offset) {
+  bounds_[partition].watermark = std::max(bounds_[partition].watermark, offset);
+}
+
 // Brokers store their high watermarks every few seconds. Those of a leader are in its responses.
 void LogWatcher::look_at_watermarks() {
   const log::OffsetCheckpoint before =
       std::exchange(watermarks_, stored_offsets(log::kHighWatermarkFile));
-  for (const auto& [id, offset] : watermarks_) {
+  for (auto& [id, offset] : watermarks_) {
     const auto followed = followed_.find(id);
     if (followed == followed_.end() || !logs_.contains(id)) continue;
-    // A former leader may have committed records that none of its responses has shown.
-    if (offset <= logs_.at(id).led_end) continue;
+    // A former leader may have committed records that no response has shown yet.
+    if (offset <= logs_.at(id).led_end) offset = std::min(offset, bounds_[id].watermark);
     const auto last = before.find(id);
     if (last != before.end() && last->second == offset) continue;
     emit(probe_, entity_of(id),
@@ -239,6 +255,7 @@ void LogWatcher::look_at_folder(const TopicPartition& id, Log& log) {
     else if (was_there && !log.is_there)
       emit(probe_, entity_of(id), history::LogDeleted{id.topic, id.partition});
     if (!log.is_there) return;
+    if (!was_there) bounds_[id].reported_ends[directories_.front()] = 0;
     if (!was_there)
       emit(probe_, entity_of(id),
            history::LogRecovered{.topic = id.topic, .partition = id.partition, .scanned = {}});
@@ -258,6 +275,7 @@ void LogWatcher::look_at(const TopicPartition& id, Log& log) {
   if (log.reader.was_cut() && log.reader.end() < log.end) {
     log.end = log.reader.end();
     log.start = std::min(log.start, log.end);
+    bounds_[id].reported_ends[directories_.front()] = log.end;
     emit(probe_, entity_of(id),
          history::LogTruncated{id.topic, id.partition, log.end,
                                "the broker has truncated its file"});
@@ -272,6 +290,7 @@ void LogWatcher::look_at(const TopicPartition& id, Log& log) {
 }
 
 void LogWatcher::report_appended(const TopicPartition& id, const SegmentBatch& each) {
+  bounds_[id].reported_ends[directories_.front()] = each.batch.last_offset + 1;
   if (each.is_transactional) bounds_[id].has_transactions = true;
   const auto expected = expected_.find(id);
   if (has_joined_ && expected != expected_.end() && each.epoch >= expected->second)
@@ -297,8 +316,10 @@ void LogWatcher::synced(const std::string& path) {
 }
 
 void LogWatcher::expect_leader(const TopicPartition& partition, LeaderEpoch epoch) {
-  const auto log = logs_.find(partition);
-  if (log == logs_.end() || !led_.contains(partition) || log->second.led_epoch != epoch)
+  const auto led = led_.find(partition);
+  if (led != led_.end() && led->second == epoch)
+    expected_.erase(partition);
+  else
     expected_[partition] = epoch;
 }
 
@@ -307,9 +328,9 @@ void LogWatcher::confirm_leader(const TopicPartition& partition) {
 }
 
 void LogWatcher::begin_leader(const TopicPartition& id, Offset end) {
-  led_.insert(id);
   followed_.erase(id);
   const LeaderEpoch epoch = expected_.extract(id).mapped();
+  led_[id] = epoch;
   if (const auto log = logs_.find(id); log != logs_.end()) {
     log->second.led_epoch = epoch;
     log->second.led_end = end;

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -19,7 +18,10 @@ namespace faultline::scenarios {
 struct LogBounds {
   Offset deleted_end = 0;  // by request, or by the retention of any replica
   Offset compacted_end = 0;
+  Offset watermark = 0;  // the highest in a response
   bool has_transactions = false;
+  // The last end that was reported for each broker, by its first directory.
+  std::map<std::string, Offset> reported_ends;
 };
 using AllLogBounds = std::map<TopicPartition, LogBounds>;
 
@@ -38,6 +40,8 @@ class LogWatcher {
   void configure(const std::string& topic, std::string_view name, const std::string& value);
   // A client has asked to delete the records before this offset; -1: all.
   void permit_deletion(const TopicPartition& partition, Offset end);
+  // A response of this leader has contained this high watermark.
+  void show_watermark(const TopicPartition& partition, Offset offset);
   // The broker has shown that its log starts at this offset.
   void move_start(const TopicPartition& partition, Offset start);
   // The broker has synced the file at this path.
@@ -92,7 +96,7 @@ class LogWatcher {
   std::map<TopicPartition, Log> logs_;
   std::map<TopicPartition, LeaderEpoch> expected_;  // epochs that it will lead in
   bool has_joined_ = false;
-  std::set<TopicPartition> led_;
+  std::map<TopicPartition, LeaderEpoch> led_;
   std::map<TopicPartition, LeaderEpoch> followed_;  // epochs of other leaders
   log::OffsetCheckpoint watermarks_;                // as last stored
 };

@@ -184,7 +184,7 @@ void MetadataWatcher::take_role(const TopicPartition& partition,
   successors_.erase(partition);
   if (decided.leader != node_id_)
     successors_[partition] = {decided.leader_epoch, decided.leader};
-  else if (decisions_.is_new_leader(partition, decided.leader_epoch, node_id_))
+  else
     logs_.expect_leader(partition, decided.leader_epoch);
 }
 

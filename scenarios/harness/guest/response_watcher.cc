@@ -117,6 +117,7 @@ void ResponseWatcher::report_watermarks(const Exchange& exchange, const Slice& b
       logs_.confirm_leader(id);
       update(id.topic, promise->second);
       logs_.move_start(id, each.log_start_offset);
+      logs_.show_watermark(id, each.high_watermark);
       Offset& latest = watermarks_.emplace(id, -1).first->second;
       if (std::exchange(latest, each.high_watermark) == each.high_watermark) continue;
       emit(probe_, history::partition_entity(id.topic, id.partition),

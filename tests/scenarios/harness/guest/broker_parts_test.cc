@@ -106,6 +106,7 @@ TEST_F(Segments, a_leader_begins_when_it_has_stored_its_epoch) {
   fs::create_directory(path(state.to_string()));
   faultline::testing::KeepingProbe events;
   LogWatcher watcher(events, {}, {root_ + "/data"}, bounds_);
+  watcher.join();
   watcher.expect_leader(state, 5);
   watcher.look();
   append(state.to_string() + "/leader-epoch-checkpoint", "0\n1\n4 0\n");
@@ -216,6 +217,14 @@ TEST_F(Deletions, do_not_include_a_move_to_another_disk) {
 
 using WatchedLeaders = Deletions;
 
+TEST_F(WatchedLeaders, may_crash_between_a_write_and_the_next_send) {
+  watch({}).look();
+  append(segment(4), batch(5, 1));
+  EXPECT_EQ(watch({}).end_of({"t", 0}), 6);
+  EXPECT_EQ(events_.all<history::LogRecovered>().back().end_offset, 5);
+  EXPECT_EQ(events_.all<history::LogAppended>().at(0).batch.base_offset, 5);
+}
+
 TEST_F(WatchedLeaders, begin_once_and_only_after_their_process_has_joined) {
   LogWatcher watcher = watch({});
   append("t-0/leader-epoch-checkpoint", "0\n1\n7 5\n");
@@ -232,13 +241,12 @@ TEST_F(WatchedLeaders, may_store_their_own_watermark_after_they_were_replaced) {
   watcher.expect_leader({"t", 0}, 7);
   watcher.confirm_leader({"t", 0});
   watcher.end_leader({"t", 0}, 8);
-  for (const std::string offset : {"5", "6"}) {
-    append("replication-offset-checkpoint.tmp", "0\n1\nt 0 " + offset + "\n");
+  for (const auto& [shown, stored, reported] : {std::tuple(4, "5", 4), {5, "5", 5}, {5, "6", 6}}) {
+    watcher.show_watermark({"t", 0}, shown);
+    append("replication-offset-checkpoint.tmp", "0\n1\nt 0 " + std::string(stored) + "\n");
     rename(watcher, "replication-offset-checkpoint.tmp", "replication-offset-checkpoint");
+    EXPECT_EQ(events_.all<history::WatermarkMoved>().back().offset, reported);
   }
-  const auto moved = events_.all<history::WatermarkMoved>();
-  ASSERT_EQ(moved.size(), 1U);
-  EXPECT_EQ(moved[0].offset, 6);
 }
 
 TEST(BrokerOutput, has_its_error_before_the_lines_of_the_shutdown) {
@@ -308,8 +316,6 @@ TEST(ClusterDecisions, count_when_most_controllers_have_them) {
   EXPECT_EQ(decisions.in_sync({"t", 0}), std::vector<int32_t>{2});
   decisions.add(5, 1, led_by(1));
   EXPECT_TRUE(decisions.advance(1, 6, {{0, 1}, {5, 2}}).empty()) << "it is told once";
-  EXPECT_TRUE(decisions.is_new_leader({"t", 0}, 4, 2));
-  EXPECT_FALSE(decisions.is_new_leader({"t", 0}, 4, 2));
 }
 
 class Disks : public Folder {
