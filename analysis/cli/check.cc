@@ -262,8 +262,7 @@ search::CampaignEnd play_all(const CheckOptions& options, Job& job, search::Resu
   Watcher watcher(options, job, console);
   search::CampaignOptions campaign{
       .jobs = job.jobs, .time_ms = job.time_ms, .failures_max = job.failures_max};
-  campaign.hang_ms +=
-      job.scenario.faults.episodes * (120'000 + 2'000 * job.scenario.faults.candidates);
+  campaign.hang_ms += job.scenario.faults.episodes * 120'000;
   campaign.is_interrupted = InterruptGuard::was_interrupted;
   campaign.on_played = [&](const search::Played& played) {
     file.add(played.outcome);

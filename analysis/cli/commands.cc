@@ -222,7 +222,7 @@ void add_runs(CLI::App& app, Parsed& parsed) {
       ->add_option_function<size_t>(
           "--episodes",
           [&parsed](size_t count) {
-            parsed.check.sets.push_back("faults.episodes.count=" + std::to_string(count));
+            parsed.check.sets.push_back("faults.episodes=" + std::to_string(count));
           },
           "Play so many rounds of faults in each run, each with recovery and a judgement. Findings "
           "become short scenarios in the folder --out [findings]")

@@ -9,7 +9,6 @@
 
 #include "broker/base/assert.h"
 #include "scenarios/harness/run/budget.h"
-#include "scenarios/harness/run/choose_episodes.h"
 #include "scenarios/harness/run/draw_episodes.h"
 #include "scenarios/harness/run/knobs.h"
 
@@ -137,7 +136,7 @@ void add_timeline(const Scenario& scenario, uint64_t seed, const Nodes& nodes,
                   sim::FaultPlan& plan) {
   uint32_t place = 0;
   for (const Fault& fault :
-       scenario.faults.episodes > 0 ? choose_episodes(scenario, seed) : scenario.faults.timeline) {
+       scenario.faults.episodes > 0 ? draw_episodes(scenario, seed) : scenario.faults.timeline) {
     ++place;
     const uint32_t id = fault.id != 0 ? static_cast<uint32_t>(fault.id) : place;
     Draws draws(seed, stream_id("fault.timeline"), kTimelineEntity + id - 1);

@@ -243,13 +243,16 @@ class EpisodeDrawer {
 
 }  // namespace
 
-std::vector<Fault> draw_episode(const Scenario& scenario, uint64_t seed, int64_t number) {
-  std::vector<Fault> faults = EpisodeDrawer(scenario, seed, number).draw();
-  int64_t id = (number - 1) * kFaultsOfEpisode;
-  for (Fault& fault : faults) {
-    fault.episode = number;
-    fault.id = ++id;
-    fault.at_latest = fault.at;
+std::vector<Fault> draw_episodes(const Scenario& scenario, uint64_t seed) {
+  std::vector<Fault> faults;
+  for (int64_t number = 1; number <= scenario.faults.episodes; ++number) {
+    int64_t id = (number - 1) * kFaultsOfEpisode;
+    for (Fault& fault : EpisodeDrawer(scenario, seed, number).draw()) {
+      fault.episode = number;
+      fault.id = ++id;
+      fault.at_latest = fault.at;
+      faults.push_back(std::move(fault));
+    }
   }
   return faults;
 }

@@ -10,9 +10,9 @@
 
 namespace faultline::scenarios {
 
-// Returns the faults of the episode with this number, from 1. If the scenario has a budget of
-// random faults, they are of its kinds.
-std::vector<Fault> draw_episode(const Scenario& scenario, uint64_t seed, int64_t number);
+// Returns the faults of all episodes. If the scenario has a budget of random faults, they are of
+// its kinds.
+std::vector<Fault> draw_episodes(const Scenario& scenario, uint64_t seed);
 
 // Returns a time of which each order of magnitude is about equally likely.
 Duration draw_length(Draws& draws, Duration least, Duration most);

@@ -203,7 +203,7 @@ void describe_other_parameters(Visitor& v, Fault& fault) {
           .doc = "A part of the thread's name, of which Linux keeps the first 15 characters.",
           .applies = kind == FaultKind::kThreadPause,
           .applies_to = "thread_pause",
-          .default_text = "any, except those of the JVM itself"},
+          .default_text = "any, except those of the virtual machine"},
          fault.thread, Names::kAnything);
 }
 
@@ -347,18 +347,10 @@ void describe_faults(Visitor& v, Scenario& scenario) {
     describe_random(v, scenario);
     v.end_object();
   }
-  if (v.begin_object({.name = "episodes",
-                      .doc = "Rounds of faults that the seed draws, each followed by recovery and "
-                             "a judgement. They replace the timeline and until.time.",
-                      .shorthand = "count"})) {
-    v.integer({.name = "count", .doc = "Number of episodes in one run."}, scenario.faults.episodes,
-              {0, 1000});
-    v.integer({.name = "candidates",
-               .doc = "Faultline's own broker plays so many times more episodes first, and chooses "
-                      "those that break a promise or reach rare states."},
-              scenario.faults.candidates, {1, 1000});
-    v.end_object();
-  }
+  v.integer({.name = "episodes",
+             .doc = "Rounds of faults that the seed draws, each followed by recovery and "
+                    "a judgement. They replace the timeline and until.time."},
+            scenario.faults.episodes, {0, 1000});
   v.end_object();
 }
 
