@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The configuration tables have a target of their own: the scenario validator uses them without a broker.
 faultline_library(
-  faultline_config_defs
+  faultline_config_defs COLD
   SRCS broker_configs.cc config_defs.cc group_configs.cc other_configs.cc topic_configs.cc
   HDRS broker_config_rows.h broker_group_configs.h cluster_configs.h config_defs.h config_values.h
        group_configs.h other_configs.h share_configs.h transaction_configs.h
