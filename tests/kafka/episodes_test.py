@@ -76,6 +76,12 @@ class Quick(InFolder):
             self.faultline(code, "check", "alone.json", "--seeds", "1..4", "--twice", "--exit", "app=0", *faults,
                            "--app", f"app={sys.executable} -S race.py {guard}")
 
+    def test_a_thread_that_spins_on_the_clock_is_slowed_down_and_reported(self):
+        (self.folder / "spin.py").write_text("import sys, time\nend, reads = time.time() + 2.5, 0\nwhile time.time() < end: reads += 1\n"
+                                             "sys.exit(reads > 500_000 or time.time() > end + 0.02)", encoding="utf-8")
+        text = self.faultline(0, "run", "alone.json", "--exit", "app=0", "--app", f"app={sys.executable} -S spin.py")
+        self.assertIn("busy loop", " ".join(text.split()))
+
     def test_an_exception_is_a_finding_unless_it_is_expected(self):
         broker = (r"printf 'java.lang.IllegalStateException: odd\n\tat kafka.Log.roll(Log.scala:1)\n'; "
                   f"exec {FAULTLINE}-broker --config /tmp/server.properties")

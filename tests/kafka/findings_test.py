@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each scenario in findings/ shows its bug on Apache Kafka 4.4.0 (docs/findings.md). Usage: findings_test.py FAULTLINE"""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+FAULTLINE = pathlib.Path(sys.argv.pop(1)).resolve()
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+def play(name, *words):
+    """Returns the result of the run, followed by its events."""
+    with tempfile.TemporaryDirectory() as folder:
+        commands = (["run", f"tests/kafka/findings/{name}.json", "--brokers", "kafka-4.4.0", "--out", f"{folder}/run", *words], ["events", f"{folder}/run"])
+        return "".join(subprocess.run([FAULTLINE, *each], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False, timeout=900).stdout for each in commands)
+
+
+class Findings(unittest.TestCase):
+    def shows(self, text, *signs):
+        for sign in signs:
+            self.assertTrue(sign in text, f"no {sign} in:\n{text[:2000]}")
+
+    def test_skipped_marker(self):
+        self.shows(play("skipped-marker"), "aborted means absent (T1)")
+
+    def test_stale_marker(self):
+        app = "shop=build/clients/newest/bin/python tests/applications/programs/confluent_kafka_second_try.py"
+        self.shows(play("stale-marker", "--app", app), "a reader sees [b'credit']", "(T2)", "with different content")
+
+    def test_forgotten_batches(self):
+        self.shows(play("forgotten-batches"), "4 doubled")
+
+    def test_forgotten_batches_of_the_java_client(self):
+        app = ("shop=java -cp 'build/clients/kafka-tools/*' org.apache.kafka.tools.ProducerPerformance "
+               "--topic orders --num-records 40 --record-size 20 --throughput 5 --bootstrap-server b1:9092")
+        self.shows(play("forgotten-batches", "--app", app), "40 acked", "45 read, 0 skipped;")
+
+    def test_late_completion(self):
+        text = play("late-completion")
+        self.assertRegex(text[:200], r"STALLED +all writes for 3\d")
+        self.assertNotIn("b3 could not send", text[:1000])
+
+    def test_marker_storm(self):
+        self.assertGreater(play("marker-storm").count("NotEnoughReplicasException"), 500)
+
+    def test_busy_broker(self):
+        self.assertGreater(play("busy-broker").count("b1    app.polled_in_vain"), 5)
+
+    def test_stop_while_starting(self):
+        self.shows(play("stop-while-starting"), "no NullPointerException in DynamicBrokerConfig")
+
+
+if __name__ == "__main__":
+    if not all((ROOT / "build/clients" / each).exists() for each in ("newest", "kafka-tools")):
+        print("skipped: Kafka or the clients are missing; ./dev clients installs them")
+        sys.exit(77)
+    unittest.main()
