@@ -87,8 +87,7 @@ struct RandomFaults {
 struct Faults {
   std::vector<Fault> timeline;
   RandomFaults random;
-  int64_t episodes = 0;    // how many the seed draws, instead of the others (run/draw_episodes.h)
-  int64_t candidates = 1;  // for each of them, of which Faultline's own broker chooses one
+  int64_t episodes = 0;  // how many the seed draws, instead of the others (run/draw_episodes.h)
 
   bool has_episodes() const {
     return episodes > 0 ||
