@@ -84,6 +84,22 @@ TEST(Episodes, a_node_that_does_not_recover_ends_the_run) {
   }
 }
 
+TEST(Episodes, requests_that_keep_failing_end_the_run) {
+  for (const auto& [requests, rule] :
+       {std::pair(R"("api": "ElectLeaders")", "preferred leaders can be elected"),
+        {R"("api": "Fetch", "client": "replica-1")", "all replicas are in sync"},
+        {R"("api": "Fetch", "client": "controller-5")", "all controllers catch up"}}) {
+    std::string text = episodes_text(
+        R"({"timeline": [{"episode": 1, "at": "10s", "kind": "pause", "node": "b1", "for": "6s"}]},
+        "errors": [{"at": "10s", "times": 0, "error": "disconnect", )" +
+        std::string(requests) + "}]");
+    text.insert(text.find(R"("k1")"), R"("k3", "k2", )");
+    const RunResult result = run_scenario(parsed(text), {.seed = 1});
+    EXPECT_THAT(result.report.property("Ep1")->findings,
+                ::testing::ElementsAre(::testing::Field(&check::Finding::rule, rule)));
+  }
+}
+
 TEST(Episodes, the_monitor_sees_an_offset_move_back_only_with_the_rules_of_kafka) {
   Scenario scenario = parsed(episodes_text(R"({"timeline": [
       {"episode": 1, "at": "12s", "kind": "kill", "role": "follower of coordinator of g", "after": "offset-commit", "delay": "50ms", "restart_after": "12s"},
