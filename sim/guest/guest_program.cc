@@ -190,11 +190,7 @@ class GuestProgram final : public sim::Program {
           thread->call = tracer_->call();
           spun = reads_clock(thread->call.number) ? spun + std::max(reading, options_.call_time)
                                                   : Duration{};
-          if (spun > kClockReadsFree) {
-            thread->looks.in_vain += static_cast<int>(reading.ns / GuestClock::kReadPriceNs);
-            count_look(*thread, /*has_found=*/false);
-            reading.ns *= std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax);
-          }
+          if (spun > kClockReadsFree) reading = slow_down(*thread, reading, spun);
           const bool goes_on = co_await serve(thread, processor_.local_time() + reading);
           if (!goes_on) co_return look_for_end();
           break;
@@ -203,6 +199,13 @@ class GuestProgram final : public sim::Program {
         case Stop::kStuck: co_return end(kGivenUp, tracer_->stuck());
       }
     }
+  }
+
+  // Returns how long these reads take for a thread that has spun on the clock for this long.
+  Duration slow_down(Thread& thread, Duration reading, Duration spun) {
+    thread.looks.in_vain += static_cast<int>(reading.ns / GuestClock::kReadPriceNs);
+    count_look(thread, /*has_found=*/false);
+    return {reading.ns * std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax)};
   }
 
   // Checks whether the first process has ended, which ends the guest, as in a container.

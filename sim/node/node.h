@@ -35,6 +35,8 @@ class Program {
   virtual void request_stop() {}
   // Programs without real threads ignore this.
   virtual void pause_thread(const ThreadPause&) {}
+  // Called just before a crash. A program that is watched from outside emits its last events.
+  virtual void flush_events() {}
 };
 
 struct NodeConfig {

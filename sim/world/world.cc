@@ -17,6 +17,11 @@ constexpr Duration kSupervisorDelay = seconds(1);  // between the exit of a proc
 // cannot write.
 constexpr Duration kRepairDelay = seconds(30);
 
+void report_crash(Node& node, const std::string& how) {
+  if (node.is_running()) node.program()->flush_events();
+  emit(node.probe(), 0, history::NodeCrashed{.name = node.name(), .how = how});
+}
+
 bool has_read_only_disk(const Machine& machine) {
   return machine.disk.core().is_read_only() ||
          std::ranges::any_of(machine.other_disks,
@@ -127,7 +132,7 @@ void World::start_when_due(Machine& machine) {
 void World::kill(NodeId id, const std::string& how) {
   Machine& machine = find(id);
   if (!machine.node.is_running()) return;
-  emit(machine.node.probe(), 0, history::NodeCrashed{.name = machine.node.name(), .how = how});
+  report_crash(machine.node, how);
   clear_away(machine);
 }
 
@@ -140,8 +145,7 @@ void World::clear_away(Machine& machine) {
 
 PowerLossReport World::lose_power(NodeId id, uint32_t fault, const PowerLossRules& rules) {
   Machine& machine = find(id);
-  emit(machine.node.probe(), 0,
-       history::NodeCrashed{.name = machine.node.name(), .how = "power_loss"});
+  report_crash(machine.node, "power_loss");
   fabric_.power_lost(id);
   machine.node.kill();
   machine.has_power = false;

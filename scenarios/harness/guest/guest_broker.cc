@@ -77,12 +77,12 @@ class BrokerObserver final : public guest::GuestObserver {
   }
   const MetadataWatcher& metadata() const { return metadata_; }
 
- private:
   void look() {
     metadata_.look();
     logs_.look();
   }
 
+ private:
   const std::function<void(int)> on_end_;
   LogWatcher logs_;
   MetadataWatcher metadata_;
@@ -129,6 +129,7 @@ class GuestBroker final : public sim::Program, public BrokerView, private Folder
     is_stopping_ = true;
     guest_->request_stop();
   }
+  void flush_events() override { observer_->look(); }
   void dump_threads() override { guest::signal_guest(*guest_, SIGQUIT); }
 
   std::vector<ReplicaView> replicas() const override { return observer_->metadata().replicas(); }

@@ -94,29 +94,17 @@ void LogWatcher::recover(const TopicPartition& id, Log& log, Offset stored_start
       .partition = id.partition,
       .was_clean = std::filesystem::exists(log.reader.folder() + kCleanMarker, ignored),
       .scanned = {}};
-  // Writes are noticed at the next send. Those just before a crash are reported after the recovery.
-  Offset& reported =
-      bounds_[id].reported_ends.emplace(directories_.front(), INT64_MAX).first->second;
-  std::vector<SegmentBatch> unreported;
-  for (const SegmentBatch& each : log.reader.read()) {
-    if (each.batch.base_offset >= std::max(stored_start, reported))
-      unreported.push_back(each);
-    else
-      recovered.scanned.push_back(each.batch);
-  }
+  for (const SegmentBatch& each : log.reader.read()) recovered.scanned.push_back(each.batch);
   log.reader.ignore_unread();
   // A power loss may have undone a compaction.
   report_compacted(id, log.reader.closed_before(bounds_[id].compacted_end));
   log.is_there = true;
   recovered.start_offset = log.start = std::max(stored_start, log.reader.start());
   recovered.end_offset = log.end = std::max(log.start, log.reader.end());
-  if (!unreported.empty()) recovered.end_offset = unreported.front().batch.base_offset;
   const auto watermark = watermarks_.find(id);
   if (watermark != watermarks_.end())
     recovered.high_watermark = std::min(watermark->second, recovered.end_offset);
-  reported = recovered.end_offset;
   emit(probe_, entity_of(id), recovered);
-  for (const SegmentBatch& each : unreported) report_appended(id, each);
 }
 
 void LogWatcher::look() {
@@ -248,14 +236,13 @@ void LogWatcher::look_at_folder(const TopicPartition& id, Log& log) {
     const bool is_lost = log.is_there && is_alone_ && is_set_aside(log.reader.folder());
     log.reader = SegmentReader(folder_of(id));
     const bool was_there = std::exchange(log.is_there, log.reader.exists());
-    if (was_there != log.is_there) log.start = log.end = 0;
+    if (was_there != log.is_there) log.start = log.end = log.led_end = 0;
     if (is_lost)
       emit(probe_, entity_of(id),
            history::LogTruncated{id.topic, id.partition, 0, "the broker has set its log aside"});
     else if (was_there && !log.is_there)
       emit(probe_, entity_of(id), history::LogDeleted{id.topic, id.partition});
     if (!log.is_there) return;
-    if (!was_there) bounds_[id].reported_ends[directories_.front()] = 0;
     if (!was_there)
       emit(probe_, entity_of(id),
            history::LogRecovered{.topic = id.topic, .partition = id.partition, .scanned = {}});
@@ -275,7 +262,7 @@ void LogWatcher::look_at(const TopicPartition& id, Log& log) {
   if (log.reader.was_cut() && log.reader.end() < log.end) {
     log.end = log.reader.end();
     log.start = std::min(log.start, log.end);
-    bounds_[id].reported_ends[directories_.front()] = log.end;
+    log.led_end = std::min(log.led_end, log.end);
     emit(probe_, entity_of(id),
          history::LogTruncated{id.topic, id.partition, log.end,
                                "the broker has truncated its file"});
@@ -290,7 +277,6 @@ void LogWatcher::look_at(const TopicPartition& id, Log& log) {
 }
 
 void LogWatcher::report_appended(const TopicPartition& id, const SegmentBatch& each) {
-  bounds_[id].reported_ends[directories_.front()] = each.batch.last_offset + 1;
   if (each.is_transactional) bounds_[id].has_transactions = true;
   const auto expected = expected_.find(id);
   if (has_joined_ && expected != expected_.end() && each.epoch >= expected->second)

@@ -20,8 +20,6 @@ struct LogBounds {
   Offset compacted_end = 0;
   Offset watermark = 0;  // the highest in a response
   bool has_transactions = false;
-  // The last end that was reported for each broker, by its first directory.
-  std::map<std::string, Offset> reported_ends;
 };
 using AllLogBounds = std::map<TopicPartition, LogBounds>;
 
@@ -73,9 +71,8 @@ class LogWatcher {
     bool is_compacted = false;
     int64_t retention_ms = -1;
     int64_t retention_bytes = -1;
-    // The last epoch in which this broker was the leader, and the end of that epoch.
-    LeaderEpoch led_epoch = -1;
-    Offset led_end = 0;
+    Offset led_end = 0;  // the end of what is left of the last epoch that this broker has led
+    LeaderEpoch led_epoch = -1;  // that epoch; the broker may still write to it after end_leader()
   };
   std::string folder_of(const TopicPartition& id) const;
   void recover(const TopicPartition& id, Log& log, Offset stored_start);

@@ -88,6 +88,28 @@ PlannedFault fault_at(uint32_t id, FaultKind kind, Duration at) {
   return fault;
 }
 
+TEST(FaultExecution, a_program_flushes_its_events_once_before_it_crashes) {
+  struct Watched final : Program {
+    explicit Watched(int& count) : flushes(count) {}
+    Task<void> run() override { co_return; }
+    void flush_events() override { ++flushes; }
+    int& flushes;
+  };
+  int flushes = 0;
+  NullSink sink;
+  World world(1, std::make_unique<FifoChooser>(), sink, {});
+  MachineConfig config;
+  const NodeId node = config.node.id = NodeId{1};
+  world.add_machine(config, [&](Env&) { return std::make_unique<Watched>(flushes); });
+  world.start(node);
+  world.kill(node, "kill");
+  EXPECT_EQ(flushes, 1);
+  world.start(node);
+  world.lose_power(node, 1, {});
+  world.lose_power(node, 2, {});
+  EXPECT_EQ(flushes, 2);
+}
+
 TEST(FaultExecution, nothing_of_a_process_that_has_ended_works_on) {
   EXPECT_EQ(ticks_of(milliseconds(500), {}), (std::vector<int64_t>{400, 1900}));
 }

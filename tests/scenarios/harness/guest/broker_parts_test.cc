@@ -217,12 +217,12 @@ TEST_F(Deletions, do_not_include_a_move_to_another_disk) {
 
 using WatchedLeaders = Deletions;
 
-TEST_F(WatchedLeaders, may_crash_between_a_write_and_the_next_send) {
+TEST_F(WatchedLeaders, report_a_tail_that_appears_during_a_crash_as_recovered) {
   watch({}).look();
   append(segment(4), batch(5, 1));
-  EXPECT_EQ(watch({}).end_of({"t", 0}), 6);
-  EXPECT_EQ(events_.all<history::LogRecovered>().back().end_offset, 5);
-  EXPECT_EQ(events_.all<history::LogAppended>().at(0).batch.base_offset, 5);
+  watch({}).look();
+  EXPECT_EQ(events_.all<history::LogRecovered>().back().end_offset, 6);
+  EXPECT_TRUE(events_.all<history::LogAppended>().empty());
 }
 
 TEST_F(WatchedLeaders, begin_once_and_only_after_their_process_has_joined) {
