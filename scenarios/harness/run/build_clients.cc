@@ -29,6 +29,16 @@ std::optional<int64_t> delete_retention_ms(const Scenario& scenario, const Clien
   return std::ranges::min(topic_integers(scenario, *topic, "delete.retention.ms"));
 }
 
+// A search needs transactions in every episode. But two producers with one id would fence each
+// other forever.
+bool exits_if_fenced(const Scenario& scenario, const std::string& id) {
+  const auto has_id = [&](const Client& client) {
+    const auto found = client.config.find("transactional.id");
+    return found != client.config.end() && found->second == id;
+  };
+  return scenario.faults.has_episodes() && std::ranges::count_if(scenario.clients, has_id) == 1;
+}
+
 }  // namespace
 
 Result<ClientHalves> split_settings(client::Properties reading, std::string_view id) {
@@ -77,7 +87,8 @@ std::unique_ptr<sim::Program> ClientBuilder::client(Env& env, const Client& clie
   if (client.type == ClientType::kScript)
     return make_script_program(env, client, std::move(*config), signals_);
   const Workload workload{client, partitions_of(client), seed_,
-                          delete_retention_ms(scenario_, client)};
+                          delete_retention_ms(scenario_, client),
+                          exits_if_fenced(scenario_, config->transactional_id)};
   return make_producer_program(env, workload, std::move(*config), signals_);
 }
 

@@ -61,6 +61,7 @@ struct Workload {
   // Set if the client writes to a compacted topic. It then reports the key of each record in
   // events.
   std::optional<int64_t> delete_retention_ms{};
+  bool exits_if_fenced = false;  // and is restarted; otherwise it stays silent
 };
 std::unique_ptr<sim::Program> make_producer_program(Env& env, Workload workload,
                                                     client::ProducerConfig config,

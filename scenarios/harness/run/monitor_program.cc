@@ -2,7 +2,6 @@
 #include "scenarios/harness/run/monitor_program.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -13,12 +12,16 @@
 #include "broker/rpc/peer.h"
 #include "broker/wire/messages/describe_quorum.h"
 #include "broker/wire/messages/elect_leaders.h"
-#include "broker/wire/messages/metadata.h"
 #include "broker/wire/messages/offset_fetch.h"
 
 namespace faultline::scenarios {
 
 namespace {
+
+std::string monitored_name(const std::vector<Broker>& nodes, int32_t node) {
+  return node >= 1 && node <= std::ssize(nodes) ? nodes[static_cast<size_t>(node) - 1].id
+                                                : std::to_string(node);
+}
 
 class MonitorProgram final : public sim::Program {
  public:
@@ -60,49 +63,19 @@ class MonitorProgram final : public sim::Program {
 
  private:
   using Error = wire::KafkaError;
-  using Epochs = std::map<TopicPartition, LeaderEpoch>;
   static constexpr uint64_t kNumber = 1;  // of the monitor in events
   static constexpr Duration kLookEvery = milliseconds(250);
   static constexpr int kOneGroupVersion = 7;  // of OffsetFetch
 
-  std::string name_of(int32_t node) const {
-    return node >= 1 && node <= std::ssize(nodes_) ? nodes_[static_cast<size_t>(node) - 1].id
-                                                   : std::to_string(node);
-  }
-
-  Unhealed judge(const std::string& broker, const wire::MetadataResponse& known, Epochs& epochs) {
-    for (int32_t id = 1; id <= std::ssize(brokers_); ++id)
-      if (std::ranges::count(known.brokers, id, &wire::MetadataResponse::Broker::node_id) == 0)
-        return {"all brokers are in the cluster",
-                fmt::format("{} does not list {}", broker, name_of(id))};
-    for (const auto& topic : known.topics)
-      for (const auto& each : topic.partitions) {
-        const TopicPartition id{topic.name.value_or(""), each.partition_index};
-        const auto says = [&](const std::string& what) {
-          return fmt::format("{} reports that {}-{} {}", broker, id.topic, id.partition, what);
-        };
-        if (each.leader_id < 0 || each.replica_nodes.empty())
-          return {"all partitions have a leader", says("has none")};
-        for (const int32_t replica : each.replica_nodes)
-          if (std::ranges::count(each.isr_nodes, replica) == 0)
-            return {"all replicas are in sync", says("lacks " + name_of(replica))};
-        if (epochs.emplace(id, each.leader_epoch).first->second != each.leader_epoch)
-          return {"all brokers have the same metadata",
-                  says(fmt::format("has epoch {}, not {}", each.leader_epoch, epochs[id]))};
-        signals_.has_preferred &= each.leader_id == each.replica_nodes.front();
-      }
-    return {};
-  }
-
   Task<Unhealed> ask_brokers() {
-    Epochs epochs;
+    MetadataRound round{nodes_, std::ssize(brokers_)};
     Unhealed health;
-    signals_.has_preferred = true;
     for (size_t i = 0; i < brokers_.size() && health.rule.empty(); ++i) {
       const auto known = co_await brokers_[i]->call(wire::MetadataRequest());
-      health = known ? judge(nodes_[i].id, *known, epochs)
+      health = known ? round.judge(nodes_[i].id, *known)
                      : Unhealed{"all brokers respond", nodes_[i].id + " does not"};
     }
+    signals_.has_preferred = round.has_preferred;
     co_return health;
   }
 
@@ -123,7 +96,7 @@ class MonitorProgram final : public sim::Program {
     for (const auto& voter : quorum.current_voters)
       if (voter.log_end_offset + kLagMax < quorum.high_watermark)
         health = {"all controllers catch up",
-                  fmt::format("{} is at offset {} of {}", name_of(voter.replica_id),
+                  fmt::format("{} is at offset {} of {}", monitored_name(nodes_, voter.replica_id),
                               voter.log_end_offset, quorum.high_watermark)};
     co_return health;
   }
@@ -163,6 +136,30 @@ class MonitorProgram final : public sim::Program {
 };
 
 }  // namespace
+
+Unhealed MetadataRound::judge(const std::string& broker, const wire::MetadataResponse& known) {
+  for (int32_t id = 1; id <= brokers; ++id)
+    if (std::ranges::count(known.brokers, id, &wire::MetadataResponse::Broker::node_id) == 0)
+      return {"all brokers are in the cluster",
+              fmt::format("{} does not list {}", broker, monitored_name(nodes, id))};
+  for (const auto& topic : known.topics)
+    for (const auto& each : topic.partitions) {
+      const TopicPartition id{topic.name.value_or(""), each.partition_index};
+      const auto says = [&](const std::string& what) {
+        return fmt::format("{} reports that {}-{} {}", broker, id.topic, id.partition, what);
+      };
+      if (each.leader_id < 0 || each.replica_nodes.empty())
+        return {"all partitions have a leader", says("has none")};
+      for (const int32_t replica : each.replica_nodes)
+        if (std::ranges::count(each.isr_nodes, replica) == 0)
+          return {"all replicas are in sync", says("lacks " + monitored_name(nodes, replica))};
+      if (epochs.emplace(id, each.leader_epoch).first->second != each.leader_epoch)
+        return {"all brokers have the same metadata",
+                says(fmt::format("has epoch {}, not {}", each.leader_epoch, epochs[id]))};
+      has_preferred &= each.leader_id == each.replica_nodes.front();
+    }
+  return {};
+}
 
 std::unique_ptr<sim::Program> make_monitor_program(Env& env, const Scenario& scenario,
                                                    client::ConnectionConfig config,

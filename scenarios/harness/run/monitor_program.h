@@ -4,11 +4,14 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "broker/client/client_config.h"
+#include "broker/wire/messages/metadata.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/node/node.h"
 
@@ -18,6 +21,17 @@ namespace faultline::scenarios {
 struct Unhealed {
   std::string rule;  // empty: all hold
   std::string observed;
+};
+
+// Compares the metadata of all brokers, one after the other.
+struct MetadataRound {
+  // Returns the first condition that this response breaks.
+  Unhealed judge(const std::string& broker, const wire::MetadataResponse& known);
+
+  std::vector<Broker> nodes;
+  int64_t brokers = 0;  // the first nodes
+  std::map<TopicPartition, LeaderEpoch> epochs{};
+  bool has_preferred = true;  // leaders, in all responses so far
 };
 
 // State that the monitor shares with the run.

@@ -40,6 +40,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
         client_(workload.client),
         partitions_(workload.partitions),
         delete_retention_ms_(workload.delete_retention_ms),
+        exits_if_fenced_(workload.exits_if_fenced),
         signals_(signals),
         time_(env, client_, signals.begin, &signals.workload_end),
         arrivals_(workload.seed, stream_id("workload.arrival"), hash_of(client_.id)),
@@ -65,10 +66,12 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       const Result<void> worked = co_await work();
       if (!worked && worked.error().code == ErrorCode::kCancelled) co_return;
       if (!worked) {
-        if (worked.error().code == ErrorCode::kFenced)
+        const bool is_fenced = worked.error().code == ErrorCode::kFenced;
+        if (is_fenced)
           emit(env_.probe, kNumber, history::IdentityLost{config_.transactional_id});
         else
           time_.note_stop(kNumber, worked);
+        if (is_fenced && exits_if_fenced_) co_return;
         signals_.producers_running.erase(client_.id);
       }
     }
@@ -214,6 +217,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
   const Client& client_;
   const std::vector<TopicPartition> partitions_;  // of all topics of the client
   const std::optional<int64_t> delete_retention_ms_;
+  const bool exits_if_fenced_;
   RunSignals& signals_;
   WorkingTime time_;
   Draws arrivals_;

@@ -10,6 +10,7 @@
 #include "model/state/event_bus.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/run/monitor_program.h"
 #include "scenarios/harness/run/simulation.h"
 #include "tests/scenarios/harness/run/parsed.h"
 
@@ -98,6 +99,20 @@ TEST(Episodes, requests_that_keep_failing_end_the_run) {
     EXPECT_THAT(result.report.property("Ep1")->findings,
                 ::testing::ElementsAre(::testing::Field(&check::Finding::rule, rule)));
   }
+}
+
+TEST(Episodes, brokers_must_agree_on_a_leader_and_its_epoch) {
+  wire::MetadataResponse known;
+  known.brokers.emplace_back().node_id = 1;
+  auto& partition = known.topics.emplace_back().partitions.emplace_back();
+  partition.replica_nodes = partition.isr_nodes = {1};
+  partition.leader_id = 1;
+  MetadataRound round{.nodes = {{"b1"}}, .brokers = 1};
+  EXPECT_EQ(round.judge("b1", known).rule, "");
+  ++partition.leader_epoch;
+  EXPECT_EQ(round.judge("b1", known).rule, "all brokers have the same metadata");
+  partition.leader_id = -1;
+  EXPECT_EQ(round.judge("b1", known).rule, "all partitions have a leader");
 }
 
 TEST(Episodes, the_monitor_sees_an_offset_move_back_only_with_the_rules_of_kafka) {
