@@ -5,6 +5,7 @@
 #include <span>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/cli/files.h"
 #include "analysis/cli/verbs.h"

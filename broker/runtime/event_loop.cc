@@ -7,6 +7,7 @@
 #include <cerrno>
 
 #include <sys/epoll.h>
+#include <unistd.h>
 
 #include "broker/runtime/system_error.h"
 
@@ -17,6 +18,8 @@ namespace {
 constexpr int kFibersPerTurn = 128;
 constexpr int kEventsPerTurn = 256;
 constexpr uint32_t kEvents = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET;
+// epoll_pwait2, on both x86-64 and ARM. Before 2.35, glibc has no function for it.
+constexpr long kFineWaitCall = 441;
 
 }  // namespace
 
@@ -98,7 +101,8 @@ int EventLoop::wait(std::span<epoll_event> events, std::optional<Duration> timeo
     timespec fine{};
     if (timeout) fine = {timeout->ns / 1'000'000'000, timeout->ns % 1'000'000'000};
     const int count =
-        ::epoll_pwait2(epoll_.number(), events.data(), size, timeout ? &fine : nullptr, nullptr);
+        static_cast<int>(::syscall(kFineWaitCall, epoll_.number(), events.data(), size,
+                                   timeout ? &fine : nullptr, nullptr, size_t{0}));
     if (count >= 0 || (errno != ENOSYS && errno != EPERM)) return count;
     has_fine_wait_ = false;  // Linux before 5.11, or a container profile older than the call
   }

@@ -26,6 +26,17 @@ int64_t read_limit(const std::filesystem::path& name) {
   return file >> bytes ? bytes : INT64_MAX;
 }
 
+int64_t allocated_memory() {
+#if __GLIBC_PREREQ(2, 33)
+  const struct mallinfo2 heap = ::mallinfo2();
+  return static_cast<int64_t>(heap.uordblks + heap.hblkhd);
+#else
+  // These counters wrap at 4 GiB. The heap is then trimmed more often than necessary.
+  const struct mallinfo heap = ::mallinfo();
+  return int64_t{static_cast<uint32_t>(heap.uordblks)} + static_cast<uint32_t>(heap.hblkhd);
+#endif
+}
+
 // Returns the part of resident memory that holds neither data nor files. It is negative if much
 // memory has been allocated but not touched.
 int64_t unused_memory() {
@@ -34,8 +45,7 @@ int64_t unused_memory() {
   int64_t resident = 0;
   int64_t shared = 0;
   file >> size >> resident >> shared;
-  const struct mallinfo2 heap = ::mallinfo2();
-  return (resident - shared) * page_bytes() - static_cast<int64_t>(heap.uordblks + heap.hblkhd);
+  return (resident - shared) * page_bytes() - allocated_memory();
 }
 
 }  // namespace

@@ -49,8 +49,7 @@ class TestClusterProcess {
  public:
   TestClusterProcess(RealEnv& real, const TestClusterOptions& options, std::string folder,
                      SharedErrors& errors, int out)
-      : real_(real),
-        control_at_(options.control),
+      : control_at_(options.control),
         out_(out),
         cluster_(real, options, own_program(), std::move(folder)),
         control_(real.env(), cluster_, errors),
@@ -100,7 +99,6 @@ class TestClusterProcess {
     (void)ignored;  // the reader may be gone
   }
 
-  RealEnv& real_;
   const Endpoint control_at_;
   const int out_;
   TestCluster cluster_;

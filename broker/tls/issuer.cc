@@ -86,10 +86,11 @@ CertificatePtr begin_certificate(const std::string& name, EVP_PKEY* key, const V
   const int64_t begin_s = validity.begin.to_ms() / 1000;
   ASN1_TIME_set(X509_getm_notBefore(certificate.get()), begin_s);
   ASN1_TIME_set(X509_getm_notAfter(certificate.get()), begin_s + validity.length.to_ms() / 1000);
-  X509_NAME* subject = X509_get_subject_name(certificate.get());
-  X509_NAME_add_entry_by_NID(subject, NID_commonName, MBSTRING_UTF8,
+  const std::unique_ptr<X509_NAME, FreeBy<X509_NAME_free>> subject(X509_NAME_new());
+  X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_UTF8,
                              reinterpret_cast<const unsigned char*>(name.data()),
                              static_cast<int>(name.size()), -1, 0);
+  X509_set_subject_name(certificate.get(), subject.get());
   X509_set_pubkey(certificate.get(), key);
   return certificate;
 }

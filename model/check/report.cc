@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Verdicts as words, text and JSON.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/base/notation_print.h"
 #include "model/check/suite.h"

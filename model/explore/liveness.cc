@@ -13,7 +13,13 @@
 #include <boost/graph/strong_components.hpp>
 #include <fmt/format.h>
 
+#include "broker/base/assert.h"
 #include "model/explore/state_graph.h"
+
+// Without exceptions, Boost calls this if `new` returns null. Only an optimizer removes that call.
+#ifdef BOOST_NO_EXCEPTIONS
+void boost::throw_exception(const std::exception&) { UNREACHABLE(); }
+#endif
 
 namespace faultline::model {
 namespace {

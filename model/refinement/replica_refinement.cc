@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/history/machines.h"
 #include "model/refinement/spec_steps.h"

@@ -195,6 +195,8 @@ class Openings(RuleTest):
         self.accepts(openings, "a/b.cc", licence + '#include "a/b.h"\n')
         self.catches(openings, "a/b.cc", licence + '#include "a/c.h"\n', "what this file is for")
         self.catches(openings, "a.cc", self.GOOD + "// TODO: later\n", "issue")
+        self.catches(openings, "a.cc", self.GOOD + "fmt::join(a, b);\n", "fmt/ranges.h")
+        self.accepts(openings, "a.cc", self.GOOD + "#include <fmt/ranges.h>\nfmt::join(a, b);\n")
 
 
 class Documents(unittest.TestCase):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every file must begin with its licence and its purpose, and a header also with its include guard.
 
-A source that begins with its own header may leave the purpose to that.
+A source that begins with its own header may leave the purpose to that. A file that calls fmt::join must include its header.
 """
 
 _SPDX = "// SPDX-License-Identifier: Apache-2.0"
@@ -23,3 +23,5 @@ def check(path, text):
     for number, line in enumerate(lines, 1):
         if "TODO" in line or "FIXME" in line:
             yield number, "file an issue instead of a note"
+        if "fmt::join" in line and "#include <fmt/ranges.h>" not in lines:
+            yield number, "include <fmt/ranges.h>: since fmt 11, no other header has fmt::join"

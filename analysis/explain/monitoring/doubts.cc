@@ -5,6 +5,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/explain/monitoring/functions.h"
 #include "analysis/explain/monitoring/label_text.h"

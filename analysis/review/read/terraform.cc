@@ -89,10 +89,9 @@ void set_value(YamlNode& root, std::string path, const Value& value, int line) {
       node->items.resize(std::max(node->items.size(), index + 1));
       node = &node->items[index];
     } else {
-      const auto found =
-          std::ranges::find(node->entries, key, &std::pair<std::string, YamlNode>::first);
-      node = found == node->entries.end() ? &node->entries.emplace_back(key, YamlNode{}).second
-                                          : &found->second;
+      const auto found = std::ranges::find(node->entries, key, &YamlEntry::key);
+      node = found == node->entries.end() ? &node->entries.emplace_back(YamlEntry{key, {}}).value
+                                          : &found->value;
     }
     node->line = line;
   }

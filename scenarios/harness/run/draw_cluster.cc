@@ -5,6 +5,7 @@
 #include <string>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/base/prng.h"
 #include "scenarios/harness/schema/json_tree.h"

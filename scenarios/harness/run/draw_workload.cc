@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/base/prng.h"
 #include "scenarios/harness/schema/config.h"

@@ -5,6 +5,7 @@
 #include <map>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/history/commits.h"
 #include "broker/history/operations.h"

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/harness/schema/role.h"
 #include "scenarios/harness/schema/suggest.h"

@@ -7,6 +7,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/client/client_config.h"
 #include "scenarios/harness/schema/config.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/streams/core/fields.h"
 #include "scenarios/harness/schema/resolve.h"

@@ -129,7 +129,7 @@ class YamlReader {
         if (!keys.insert(key.text).second) return mistake(at, "repeated key: " + key.text);
         value.key_line = key.line;
         value.key_column = key.column;
-        map.entries.emplace_back(key.text, std::move(value));
+        map.entries.push_back({key.text, std::move(value)});
       } else if (value.kind == YamlNode::Kind::kList) {
         std::ranges::move(value.items, std::back_inserter(merged));
       } else {
@@ -140,7 +140,7 @@ class YamlReader {
       if (other.kind != YamlNode::Kind::kMap)
         return mistake(static_cast<size_t>(other.line), "<< can merge only maps");
       for (auto& entry : other.entries)
-        if (keys.insert(entry.first).second) map.entries.push_back(std::move(entry));
+        if (keys.insert(entry.key).second) map.entries.push_back(std::move(entry));
     }
     return {};
   }

@@ -4,20 +4,21 @@
 
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "broker/base/result.h"
 
 namespace faultline {
 
+struct YamlEntry;
+
 struct YamlNode {
   enum class Kind : uint8_t { kText, kList, kMap };
   Kind kind = Kind::kText;
   int line = 0;
   std::string text{};  // all simple values are texts, and null is ""
-  std::vector<YamlNode> items{};
-  std::vector<std::pair<std::string, YamlNode>> entries{};
+  std::vector<YamlNode> items;
+  std::vector<YamlEntry> entries;
   int column = 0;
   int key_line = 0;  // of an entry
   int key_column = 0;
@@ -25,6 +26,12 @@ struct YamlNode {
 
   // Returns null if this is not a map or does not have the key.
   const YamlNode* find(std::string_view key) const;
+};
+
+// Not a std::pair, which would need YamlNode to be complete.
+struct YamlEntry {
+  std::string key;
+  YamlNode value;
 };
 
 // Returns the documents that are not empty. Fails with kInvalidArgument, and "line N: ..." as the

@@ -2,5 +2,5 @@
 faultline_library(
   faultline_tracing
   SRCS clock_code.cc held_filter.cc image.cc launch.cc memory.cc stuck.cc thread_number.cc tracer.cc vdso.cc
-  HDRS held_filter.h image.h launch.h memory.h one_processor.h shared_pages.h stuck.h thread_number.h tracer.h vdso.h
+  HDRS call_numbers.h held_filter.h image.h launch.h memory.h one_processor.h shared_pages.h stuck.h thread_number.h tracer.h vdso.h
   DEPS faultline_base)

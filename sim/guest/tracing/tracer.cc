@@ -35,15 +35,23 @@ SystemCall call_of(const user_regs_struct& registers) {
           {registers.rdi, registers.rsi, registers.rdx, registers.r10, registers.r8, registers.r9}};
 }
 
+// From <linux/ptrace.h> of Linux 5.3; older headers lack them.
+constexpr long kGetCallInfo = 0x420e;
+constexpr uint8_t kStoppedByFilter = 3;
+struct CallInfo {
+  uint8_t stop;
+  uint32_t architecture;
+  uint64_t instruction, stack, number;
+  std::array<uint64_t, 6> args;
+};
+
 // Returns the call that a thread is stopped at. Linux before 5.3 can only return all registers,
 // which takes longer.
 SystemCall held_call_of(pid_t thread) {
-  __ptrace_syscall_info info{};
-  const long size = ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof info, &info);
-  if (size <= 0 || info.op != PTRACE_SYSCALL_INFO_SECCOMP) return call_of(registers_of(thread));
-  SystemCall call{.number = static_cast<int64_t>(info.seccomp.nr)};
-  std::ranges::copy(info.seccomp.args, call.args.begin());
-  return call;
+  CallInfo info{};
+  const long size = syscall(SYS_ptrace, kGetCallInfo, long{thread}, sizeof info, &info);
+  if (size <= 0 || info.stop != kStoppedByFilter) return call_of(registers_of(thread));
+  return {static_cast<int64_t>(info.number), info.args};
 }
 
 void set_call(pid_t thread, const SystemCall& call) {

@@ -19,6 +19,7 @@
 #include <sys/user.h>
 
 #include "broker/base/result.h"
+#include "sim/guest/tracing/call_numbers.h"
 #include "sim/guest/tracing/launch.h"
 #include "sim/guest/tracing/one_processor.h"
 #include "sim/guest/tracing/shared_pages.h"

@@ -281,7 +281,7 @@ TEST_P(EndedCheck, goes_on_from_its_results_and_ends_with_the_same) {
 
 INSTANTIATE_TEST_SUITE_P(, EndedCheck, testing::Values(SIGINT, SIGTERM, SIGHUP, SIGKILL),
                          [](const testing::TestParamInfo<int>& info) {
-                           return std::string(::sigabbrev_np(info.param));
+                           return std::string(::strsignal(info.param));
                          });
 
 TEST(Check, one_command_begins_a_campaign_and_resumes_it) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: `faultline layout` answers questions that people have asked in public, as text and as JSON.
 // Method: whole command lines; each test names the thread with the question.
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "tests/analysis/cli/captured.h"

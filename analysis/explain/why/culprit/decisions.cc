@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/explain/why/culprit/reader.h"
 #include "broker/history/commits.h"
