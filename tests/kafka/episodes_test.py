@@ -73,9 +73,9 @@ class Quick(InFolder):
         shop = {**ALONE["clients"][0], "config": {"transactional.id": "till"}}
         fence = [{"at": "1s", "api": api, "error": "PRODUCER_FENCED"} for api in ("EndTxn", "InitProducerId")]
         pause = {"timeline": [{"episode": 1, "at": "3s", "kind": "pause", "node": "b1", "for": "100ms"}]}
-        for starts, clients in ((2, [shop]), (1, [shop, {**shop, "id": "rival", "start": "500ms"}])):
-            (self.folder / "fenced.json").write_text(json.dumps({**ALONE, "clients": clients, "errors": fence, "faults": pause}), encoding="utf-8")
-            self.faultline(int(len(clients) == 1), "run", "fenced.json", "--out", f"run{starts}")  # without a rival, the fencing breaks T6
+        for starts, clients, errors in ((2, [shop], fence), (1, [shop, {**shop, "id": "rival", "start": "500ms"}], [])):
+            (self.folder / "fenced.json").write_text(json.dumps({**ALONE, "clients": clients, "errors": errors, "faults": pause}), encoding="utf-8")
+            self.faultline(1 if errors else 0, "run", "fenced.json", "--out", f"run{starts}")  # without a rival, the fencing breaks T6
             self.assertEqual(starts, len(re.findall(r" shop +client\.started", self.faultline(0, "events", f"run{starts}"))))
 
     def test_a_paused_thread_shows_a_race_and_clears_its_fix(self):
