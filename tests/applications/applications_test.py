@@ -87,7 +87,9 @@ class Readme(unittest.TestCase):
             for arguments in (["init", "my.json"], shlex.split(command_line)):
                 told = subprocess.run([FAULTLINE, *arguments], cwd=folder, capture_output=True, text=True, check=True,
                                       env={**os.environ, "PATH": path}).stdout
-        # The number of lost records depends on the versions of all programs.
+        # The number of lost records depends on the versions of all programs. So does the stall, which conda-forge's Python does not have.
+        if pathlib.Path(sys.base_prefix) == HERE.parents[1] / "build/conda":
+            output, told = (re.sub(r"(?s)STALLED.*?PROMISES", "PROMISES", each) for each in (output, told))
         self.assertIn(re.sub(r"[\d,.]+", "N", output), re.sub(r"[\d,.]+", "N", textwrap.dedent(told)))
 
 

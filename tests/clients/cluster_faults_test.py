@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import shutil
 import signal
 import subprocess
 import threading
@@ -198,7 +199,10 @@ class Trial:
     def __init__(self, cluster: Cluster, pause_seconds: float) -> None:
         self.cluster, self.pause_seconds = cluster, pause_seconds
         self.admin = AdminClient({"bootstrap.servers": cluster.address, "log_level": 2})
-        kinds = (Librdkafka, KafkaPython, Kcat)
+        kinds = [Librdkafka, KafkaPython, Kcat]
+        if not shutil.which("kcat"):
+            kinds.remove(Kcat)
+            print("skipped 'kcat is not installed; ./dev clients installs it'", flush=True)
         topics = [NewTopic(each.topic, PARTITIONS, 3, config={"min.insync.replicas": "2"}) for each in kinds]
         for future in self.admin.create_topics(topics).values():  # before a client creates its topic with the defaults
             future.result(30)

@@ -34,9 +34,16 @@ def block(text: str) -> str:
     return "\n".join(["```text", *(wrapped(line, 30) for line in text.strip().splitlines()), "```"])
 
 
+def with_default(option: re.Match[str]) -> str:
+    name = f"{option[1]}={option[2]}{option[3] or ''}{option[4] or ''}"
+    return name.ljust(30) if len(name) < 30 else name + "\n" + " " * 30
+
+
 def command(program: str, path: list[str], printed: set[str]) -> Iterator[str]:
     """Yields the sections of a command and its subcommands. A paragraph that is in `printed` is shortened."""
     text = re.sub(r"(?m)^(  -h,--help .*|Options:|Positionals:)\n", "", output(program, *path, "--help"))
+    # CLI11 2.1 prints a default as TEXT=never, and 2.3 as TEXT [never].
+    text = re.sub(r"(?m)^(  \S+ [A-Z]+(?::.*?)?) \[(\S+)\] ( \.\.\.)?( Needs: \S+)?\s*", with_default, text)
     parts = []
     for part in re.split(r"\n\n+", text):
         if part not in printed or part.startswith(" "):

@@ -261,7 +261,8 @@ TEST(Runs, that_are_repeated_say_the_same_bytes_whatever_the_machine) {
 
 TEST(Runs, have_certificates_that_end_by_their_own_clock) {
   EXPECT_TRUE(talk_in_run(1, kDay * 2).failure.ends_with("certificate has expired"));
-  EXPECT_TRUE(talk_in_run(1, -kDay).failure.ends_with("certificate is not yet valid"));
+  // Newer versions of OpenSSL add "or the system clock is incorrect".
+  EXPECT_TRUE(talk_in_run(1, -kDay).failure.contains("certificate is not yet valid"));
 }
 
 }  // namespace

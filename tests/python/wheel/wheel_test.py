@@ -70,5 +70,7 @@ def test_the_playground_is_there(environment: pathlib.Path) -> None:
 def test_programs_are_no_scripts(environment: pathlib.Path) -> None:
     """If a program needs a library that the platform tag does not guarantee, auditwheel wraps it in a script that takes ten times
     as long to start."""
+    if pathlib.Path(sys.base_prefix) == _ROOT / "build/conda":
+        pytest.skip("conda-forge has only shared libraries; releases are built on Debian 12")
     for name in ("faultline", "faultline-broker"):
         assert (environment / "bin" / name).read_bytes().startswith(b"\x7fELF")
