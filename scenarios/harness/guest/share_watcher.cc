@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 #include "broker/wire/messages/read_share_group_state.h"
 #include "broker/wire/messages/share_acknowledge.h"
@@ -47,8 +48,13 @@ void ShareWatcher::note_verdicts(const Exchange& exchange, const Slice& body) {
   const auto message = exchange.read<Message>(body);
   if (!message) return;
   Request& request = requests_[exchange.number];
-  request = {
-      message->group_id.value_or(""), message->member_id.value_or(""), env_.clock.now(), {}, {}};
+  request = {message->group_id.value_or(""),
+             message->member_id.value_or(""),
+             env_.clock.now(),
+             {},
+             {},
+             {}};
+  for (const auto& [place, epoch] : read_) request.epochs[place] = epoch_of(place);
   for (const auto& [place, epoch] : begun_)
     request.starts[place.second] = logs_.start_of(place.second);
   for (const auto& topic : message->topics)
@@ -89,6 +95,9 @@ void ShareWatcher::on_fetched(Request& request, const Exchange& exchange, const 
       const TopicPartition& id = place.second;
       if (each.acknowledge_error_code == KafkaError::kNone)
         deliveries_[place].confirm(leader(), request.member, request.verdicts[id]);
+      // A response waits until its verdicts are stored, so its records may have been acquired
+      // during an earlier leadership. Their locks ended with it.
+      if (request.epochs.contains(place) && request.epochs[place] < read_[place]) continue;
       for (const auto& range : each.acquired_records) {
         if (!begun_.contains(place) || (!read_.contains(place) && begun_[place] != epoch_of(place)))
           begin(place, range.first_offset);
@@ -141,11 +150,15 @@ void ShareWatcher::on_read(const Exchange& exchange, const Slice& asked, const S
   const auto request = exchange.read<wire::ReadShareGroupStateRequest>(asked);
   const auto response = exchange.read<wire::ReadShareGroupStateResponse>(body);
   if (!request || !response) return;
+  std::map<Place, LeaderEpoch> epochs;
+  for (const auto& topic : request->topics)
+    for (const auto& each : topic.partitions)
+      epochs[place_of(request->group_id, topic.topic_id, each.partition)] = each.leader_epoch;
   for (const auto& topic : response->results)
     for (const auto& each : topic.partitions) {
       if (each.error_code != KafkaError::kNone) continue;
       const Place place = place_of(request->group_id, topic.topic_id, each.partition);
-      read_.insert(place);
+      read_[place] = epochs[place];
       begun_.erase(place);
       if (each.start_offset < 0) continue;  // its first delivery will show where it starts
       store(place, each.start_offset, each.state_batches);

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 
 #include "broker/env/env.h"
@@ -35,6 +34,7 @@ class ShareWatcher final : public WireListener {
     Instant asked;
     std::map<TopicPartition, std::vector<wire::AcknowledgementBatch>> verdicts;
     std::map<TopicPartition, Offset> starts;  // of the logs, when it arrived
+    std::map<Place, LeaderEpoch> epochs;      // of the places in read_, when it arrived
   };
   struct OwnRequests final : WireListener {
     explicit OwnRequests(ShareWatcher& owner) : watcher(owner) {}
@@ -66,7 +66,7 @@ class ShareWatcher final : public WireListener {
   OwnRequests own_{*this};
   std::map<uint64_t, Request> requests_;  // by the number of their exchange
   std::map<Place, LeaderEpoch> begun_;
-  std::set<Place> read_;  // from a coordinator, by a request
+  std::map<Place, LeaderEpoch> read_;  // from a coordinator, by a request with this epoch
 };
 
 }  // namespace faultline::scenarios

@@ -249,6 +249,19 @@ TEST_F(WatchedLeaders, may_store_their_own_watermark_after_they_were_replaced) {
   }
 }
 
+TEST_F(WatchedLeaders, may_not_store_a_watermark_for_records_that_they_have_truncated) {
+  LogWatcher watcher = watch({});
+  watcher.expect_leader({"t", 0}, 7);
+  watcher.confirm_leader({"t", 0});
+  watcher.end_leader({"t", 0}, 8);
+  watcher.show_watermark({"t", 0}, 4);
+  fs::resize_file(path(segment(4)), 0);
+  watcher.look();
+  append("replication-offset-checkpoint.tmp", "0\n1\nt 0 5\n");
+  rename(watcher, "replication-offset-checkpoint.tmp", "replication-offset-checkpoint");
+  EXPECT_EQ(events_.all<history::WatermarkMoved>().back().offset, 5) << "the checkers must see it";
+}
+
 TEST(BrokerOutput, has_its_error_before_the_lines_of_the_shutdown) {
   EXPECT_EQ(error_in("ERROR [main] Exiting\na.BException: b\n\tat x\nCaused by: c.DError: d\nINFO "
                      "shut down\n"),
