@@ -24,6 +24,7 @@ class Findings(unittest.TestCase):
 
     def test_skipped_marker(self):
         self.shows(play("skipped-marker"), "aborted means absent (T1)")
+        self.shows(play("skipped-marker", "--set", "clients.bank.abort_every=3"), "only 0 of them were read")
 
     def test_stale_marker(self):
         app = "shop=build/clients/newest/bin/python tests/applications/programs/confluent_kafka_second_try.py"
