@@ -52,6 +52,10 @@ class Findings(unittest.TestCase):
     def test_stop_while_starting(self):
         self.shows(play("stop-while-starting"), "no NullPointerException in DynamicBrokerConfig")
 
+    def test_stop_while_answering(self):
+        # Each episode draws two of three threads, and another JVM or processor may change the draw.
+        self.assertTrue(any("no NullPointerException in ControllerServer" in play("stop-while-answering", "--seed", seed) for seed in "123"))
+
 
 if __name__ == "__main__":
     if not all((ROOT / "build/clients" / each).exists() for each in ("newest", "kafka-tools")):
