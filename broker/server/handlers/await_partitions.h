@@ -13,9 +13,10 @@ namespace faultline::server {
 // the broker stops. The unsettled elements stay in `pending` for the caller. Every element has a
 // pinned `partition`. Settled elements are removed immediately: while a partition that was deleted
 // or moved is pinned, this broker cannot apply any metadata.
-template <class Pending>
+// `settle` is a template argument because g++ 16 crashes on its pointer in a coroutine frame.
+template <auto settle, class Pending>
 Task<void> await_partitions(BrokerContext& broker, InOrder<std::vector<Pending>>* pending,
-                            Instant deadline, bool (*settle)(BrokerContext&, const Pending&)) {
+                            Instant deadline) {
   PartitionWaiter waiter(broker.env.timers);
   while (true) {
     pending->erase_if([&](const Pending& each) { return settle(broker, each); });

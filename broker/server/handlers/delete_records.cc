@@ -83,7 +83,7 @@ bool settle_cut(BrokerContext& broker, const PendingCut& cut) {
 
 Task<void> await_cuts(BrokerContext& broker, PendingCuts* pending, Duration timeout) {
   const Instant deadline = broker.env.clock.now() + timeout;
-  co_await await_partitions(broker, pending, deadline, settle_cut);
+  co_await await_partitions<settle_cut>(broker, pending, deadline);
   for (const PendingCut& cut : *pending)
     *cut.answer = refuse(broker, cut.partition->id.topic, cut.answer->partition_index,
                          KafkaError::kRequestTimedOut);

@@ -35,7 +35,7 @@ bool settle(BrokerContext& broker, const PendingAck& ack) {
 
 Task<void> await_acks(BrokerContext& broker, PendingAcks* pending, Duration timeout) {
   const Instant deadline = broker.env.clock.now() + timeout;
-  co_await await_partitions(broker, pending, deadline, settle);
+  co_await await_partitions<settle>(broker, pending, deadline);
   for (const PendingAck& ack : *pending) refuse(broker, ack, KafkaError::kRequestTimedOut);
 }
 

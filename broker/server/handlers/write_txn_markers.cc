@@ -155,7 +155,7 @@ Task<WriteTxnMarkersResponse> handle_write_txn_markers(BrokerContext& broker, Re
         answer.error_code = co_await begin_marker(broker, &topic.name, part, &answer, &begun);
   }
   const Instant deadline = broker.env.clock.now() + kCommitWait;
-  co_await await_partitions(broker, &begun.to_topics, deadline, settle_marker);
+  co_await await_partitions<settle_marker>(broker, &begun.to_topics, deadline);
   for (const Written& written : begun.to_topics) *written.answer = KafkaError::kRequestTimedOut;
   begun.to_topics.clear();  // a pinned partition cannot be deleted
   const Result<void> done = co_await begun.to_groups.join();
