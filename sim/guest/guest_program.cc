@@ -196,7 +196,9 @@ class GuestProgram final : public sim::Program {
           break;
         }
         case Stop::kEnd: end_process(*system_, *thread); co_return look_for_end();
-        case Stop::kStuck: co_return end(kGivenUp, tracer_->stuck());
+        case Stop::kStuck:
+          if (options_.on_stuck) options_.on_stuck(tracer_->stuck());
+          co_return end(kGivenUp, tracer_->stuck());
       }
     }
   }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What real brokers take and show. Usage: real_brokers_test.py FAULTLINE Commands|Kafka"""
+"""What real brokers take and show. Usage: real_brokers_test.py FAULTLINE Commands|Slow|Kafka"""
 import json
 import pathlib
 import re
@@ -72,6 +72,13 @@ print(round(time.monotonic() - begin), "s")'"""
         found = map(json.loads, faultline("lint", *files, "--json", "--set", "cluster.software=kafka").stdout.splitlines())
         self.assertEqual({"acl-removed", "bad-disk", "certificate-expired", "password-rotation", "reconnect-storm"},
                          {pathlib.Path(each["file"]).stem for each in found if each.get("severity") == "error"})
+
+
+class Slow(unittest.TestCase):
+    def test_a_stuck_broker_ends_the_run_without_a_verdict(self) -> None:
+        done = run(f"{FAULTLINE}-broker --config /tmp/server.properties & sleep 2; mkfifo /tmp/pipe; cat /tmp/pipe", {})
+        self.assertRegex(done.stdout, "PROMISES +not tested: b1 has reached a limit of the simulator: it waits in system call")
+        self.assertEqual(2, done.returncode)
 
 
 class Kafka(unittest.TestCase):

@@ -117,6 +117,9 @@ class GuestBroker final : public sim::Program, public BrokerView, private Folder
                       "descriptors (fewer if `ulimit -Hn` is lower)",
                       name_, guest::kGuestFilesEnd - guest::kFirstGuestFile, kBrokerFilesMax));
     };
+    options.on_stuck = [this](const std::string& reason) {
+      stop_run(fmt::format("{} has reached a limit of the simulator: {}", name_, reason));
+    };
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
   }
 

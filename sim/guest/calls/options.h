@@ -38,6 +38,8 @@ struct Options {
   std::function<void(std::string_view text)> on_printed{};
   std::function<void(const std::string& path)> on_name_changed{};
   std::function<void()> on_no_descriptor{};
+  // Called if the simulator gives up on one of its threads. The program is not restarted.
+  std::function<void(const std::string& reason)> on_stuck{};
   std::string name;  // name of its machine
   // Machines that it can address by name; the n-th has the address 10.7.0.n.
   std::vector<std::string> hosts;
