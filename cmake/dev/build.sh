@@ -13,9 +13,20 @@ configure() {
   echo "${settings[*]}" >"$folder/settings"
 }
 
+# drop_stale_headers FOLDER: deletes the precompiled headers that an upgrade of a package has outdated. Clang rejects them, but Ninja
+# does not rebuild them, because installed files have the modification time of their package.
+drop_stale_headers() (
+  cd "$1" || exit
+  find . -name '*.pch' | while read -r header; do
+    mapfile -t inputs < <(ninja -t deps "${header#./}" 2>/dev/null | sed -n 's/^    //p')
+    [[ ${#inputs[@]} -eq 0 || -z $(find "${inputs[@]}" -cnewer "$header" 2>&1) ]] || rm "$header"
+  done
+)
+
 # compile PRESET [ARGUMENT...]: configures and builds. The arguments go to cmake.
 compile() {
   configure "$1"
+  drop_stale_headers "build/$1"
   if [[ -t 2 ]]; then
     NINJA_STATUS='@%f %t %e@' cmake --build --preset "$1" --parallel "$(nproc)" "${@:2}" 2>&1 | tell_progress
   else

@@ -50,6 +50,13 @@ class Dev(unittest.TestCase):
         self.assertTrue(done.returncode != 0 or arguments[0] == "help", arguments)
         return done.stdout
 
+    def test_an_upgraded_package_outdates_only_the_headers_that_use_it(self) -> None:
+        rules = "rule pch\n  command = echo $out: $out.h >$out.d && touch $out\n  depfile = $out.d\n  deps = gcc\nbuild a.pch: pch\nbuild b.pch: pch\n"
+        (self.tree / "build.ninja").write_text(rules, encoding="utf-8")
+        script = "touch a.pch.h b.pch.h; ninja; sleep 1; touch -d 2020-01-01 a.pch.h; source cmake/dev/build.sh; drop_stale_headers ."
+        subprocess.run(["bash", "-euc", script], cwd=self.tree, check=True, capture_output=True)
+        self.assertEqual(["b.pch"], [path.name for path in self.tree.glob("*.pch")])
+
     def test_rejects_mistyped_arguments_before_any_work(self) -> None:
         for arguments, meant in {
                 "demmo": "demo", "demo clutser": "cluster", "demo --sed 3": "--seed", "bench kernl": "kernel",
