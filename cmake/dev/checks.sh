@@ -99,8 +99,9 @@ run_sanitize() {
   if [[ ${1:-} == --parsers ]]; then
     local test tests=(base_test wire_batch_test wire_message_test log_test log_golden_test config_defs_test scenario_schema_test
       monitoring_test incident_facts_test)
-    compile asan --target "${tests[@]}"
-    for test in "${tests[@]}"; do "build/asan/bin/$test" --gtest_brief=1; done
+    compile asan-quick --target "${tests[@]}"
+    # The test that is left out measures speed, which needs an optimized build.
+    for test in "${tests[@]}"; do "build/asan-quick/bin/$test" --gtest_brief=1 --gtest_filter='-Lines.a_million_take_seconds*'; done
     return
   fi
   install valgrind
