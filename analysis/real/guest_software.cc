@@ -72,7 +72,8 @@ std::string contents_of(const std::string& path) {
 // Lets Kafka's own tool format a directory, and returns what it says about the features of a new
 // cluster.
 Result<std::string> make_bootstrap(const KafkaRelease& release) {
-  TRY_ASSIGN(const TemporaryFolder temporary, TemporaryFolder::create());
+  TRY_ASSIGN(TemporaryFolder temporary, TemporaryFolder::create());
+  temporary.delete_if_killed();
   const std::string& folder = temporary.path();
   const std::string properties = folder + "/server.properties";
   std::ofstream(properties) << kFormatSettings << "log.dirs=" << folder << "/data\n";

@@ -80,6 +80,7 @@ Result<NodeFolders> NodeFolders::create(const scenarios::Scenario& scenario, Net
   TRY_ASSIGN(std::vector<NodePorts> ports, find_ports(network, count, has_proxies));
   std::error_code error;
   TRY_ASSIGN(TemporaryFolder root, TemporaryFolder::create());
+  root.delete_if_killed();
   NodeFolders folders(std::move(root), std::move(ports));
   for (size_t i = 0; i < count; ++i) {
     fs::create_directories(folders.folder(i), error);

@@ -16,9 +16,39 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kTmp = "/tmp/";
 
+// Splits a command at blanks outside quotes, and at the punctuation of options and of the shell.
+std::vector<std::string> parts_of_command(const std::string& command) {
+  std::vector<std::string> parts(1);
+  char quote = 0;
+  for (const char c : command) {
+    if (quote == 0 ? c == '"' || c == '\'' : c == quote)
+      quote = quote == 0 ? c : '\0';
+    else if (std::string_view(quote == 0 ? "=:,<>|;&() \t\n" : "=:,'\"").contains(c))
+      parts.emplace_back();
+    else
+      parts.back() += c;
+  }
+  return parts;
+}
+
+// Returns the absolute paths in a command. The working directory and those above it do not count,
+// because `cd` and PYTHONPATH name them for their code.
+std::vector<std::string> outputs_of(const std::string& command) {
+  std::error_code error;
+  const std::string work = fs::current_path(error);
+  std::vector<std::string> outputs;
+  for (const std::string& part : parts_of_command(command)) {
+    if (!part.starts_with('/')) continue;
+    std::string path = fs::weakly_canonical(part, error);
+    if (path.ends_with('/')) path.pop_back();
+    if (!guest::is_within(work, path)) outputs.push_back(std::move(path));
+  }
+  return outputs;
+}
+
 }  // namespace
 
-Folders::Folders() = default;
+Folders::Folders(const std::string& commands) : outputs_(outputs_of(commands)) {}
 
 Folders::~Folders() = default;
 
@@ -26,6 +56,8 @@ Result<Folders::Own> Folders::of(const std::string& client) {
   std::error_code error;
   if (root_.path().empty()) {
     TRY_ASSIGN(root_, TemporaryFolder::create());
+    root_.delete_if_killed();
+    overlay_.emplace(root_.path(), outputs_);
     made_at_ = guest::FileTimes::real_time_of(root_.path());
   }
   const Own own{.temporary = root_.path() + "/" + client,

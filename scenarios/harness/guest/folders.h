@@ -5,18 +5,21 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "broker/base/result.h"
 #include "broker/base/time.h"
 #include "broker/runtime/temporary_folder.h"
+#include "sim/guest/calls/overlay.h"
 
 namespace faultline::scenarios {
 
 class Folders {
  public:
-  Folders();
+  // Files at the absolute paths in the applications' `commands` outlive the run.
+  explicit Folders(const std::string& commands = {});
   ~Folders();
   Folders(const Folders&) = delete;
 
@@ -30,8 +33,12 @@ class Folders {
   std::string beside(const std::string& name) const;
   // In real time. Everything in these directories, and whatever else the run changes, is newer.
   WallTime made_at() const { return made_at_; }
+  // Returns null until of() has succeeded.
+  guest::Overlay* overlay() { return overlay_ ? &*overlay_ : nullptr; }
 
  private:
+  const std::vector<std::string> outputs_;
+  std::optional<guest::Overlay> overlay_;
   TemporaryFolder root_;  // empty: not created yet, or creation failed
   WallTime made_at_ = WallTime{INT64_MAX};
 };

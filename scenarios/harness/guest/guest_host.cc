@@ -59,6 +59,12 @@ std::vector<NodeEndpoints> endpoints_of(const Scenario& scenario) {
   return endpoints;
 }
 
+std::string commands_of(const Scenario& scenario) {
+  std::string commands;
+  for (const Client& client : scenario.clients) commands += client.command + "\n";
+  return commands;
+}
+
 class RunningGuests final : public RunningApplications {
  public:
   RunningGuests(const Scenario& scenario, RunSignals& signals, FindSoftware find)
@@ -66,7 +72,8 @@ class RunningGuests final : public RunningApplications {
         signals_(signals),
         environment_(environment_for(scenario)),
         find_(std::move(find)),
-        decisions_(controllers_of(scenario)) {
+        decisions_(controllers_of(scenario)),
+        folders_(commands_of(scenario)) {
     for (const Broker& node : scenario.cluster.nodes()) hosts_.push_back(node.id);
     for (const Client& client : scenario.clients) {
       hosts_.push_back(client.id);
@@ -91,6 +98,7 @@ class RunningGuests final : public RunningApplications {
   std::unique_ptr<sim::Program> start(Env& env, const Client& client) override {
     guest::Options options = options_for(client.id, {"/bin/sh", "-c", client.command});
     options.call_time = client.call_time;
+    options.overlay = folders_.overlay();
     return make_application_program(env, client, std::move(options), lives_.at(client.id),
                                     signals_);
   }

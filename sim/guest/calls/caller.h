@@ -27,6 +27,11 @@ struct Caller {
   const SystemCall& call() const { return thread.call; }
   uint64_t arg(size_t number) const { return thread.call.args[number]; }
   int descriptor(size_t number = 0) const { return static_cast<int>(arg(number)); }
+  // Returns the guest's thread with this number, or null. 0 means the calling thread.
+  Thread* thread_with(uint64_t id) const {
+    const auto number = static_cast<int32_t>(id);
+    return number == 0 ? &thread : system.processes.find_thread(number);
+  }
   // Returns null if the descriptor is not one of the simulator's.
   File* file(size_t number = 0) const { return process().descriptors.find(descriptor(number)); }
   // Also returns null if the file is of another kind.
@@ -34,9 +39,13 @@ struct Caller {
   Kind* file_as(size_t number = 0) const {
     return dynamic_cast<Kind*>(file(number));
   }
-  // Returns the real path of what the guest calls `path`. A relative path starts at the directory
-  // `folder` (AT_FDCWD: the process's working directory).
+  // Returns the path that the kernel must get in place of the guest's `path`. A relative path
+  // starts at the directory `folder` (AT_FDCWD: the process's working directory).
+  std::string real_path(const std::string& path, int folder, PathUse use = {}) const;
+  // Returns the path at which the simulator finds the same file.
   std::string place_of(const std::string& path, int folder) const;
+  // The inverse of real_path(), for an absolute path.
+  std::string guest_path(const std::string& real) const;
   std::string place_of(int64_t descriptor) const;  // for a descriptor of the kernel
   // Replaces the real modification times in the `Status` that the kernel has just written to
   // `address`.
@@ -83,6 +92,7 @@ std::span<const AnsweredCall> time_calls();
 std::span<const AnsweredCall> futex_calls();
 std::span<const AnsweredCall> thread_calls();
 std::span<const AnsweredCall> process_calls();
+std::span<const AnsweredCall> numbered_calls();
 std::span<const AnsweredCall> signal_calls();
 std::span<const AnsweredCall> machine_calls();
 std::span<const AnsweredCall> path_calls();

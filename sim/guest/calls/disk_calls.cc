@@ -158,7 +158,7 @@ std::optional<FileEffect> file_effect_of(const Caller& caller) {
       const std::string path = synced_file(caller);
       if (!path.starts_with('/')) return std::nullopt;
       return FileEffect{std::filesystem::is_directory(path, error) ? kSyncOfFolder : kSync,
-                        caller.system.paths.to_guest(path)};
+                        caller.guest_path(path)};
     }
     default: return std::nullopt;
   }

@@ -9,6 +9,9 @@
 namespace faultline::guest {
 namespace {
 
+constexpr std::string_view kNoSignalValues = "signals carry no value: use kill()";
+constexpr std::string_view kOfRealMachine = "it could change the real machine";
+
 // Calls marked kRefused fail silently, because programs have a usual fallback for them.
 constexpr AnsweredCall kMissingCalls[] = {
     {SYS_rseq, "rseq", Held::kRefused},
@@ -16,6 +19,11 @@ constexpr AnsweredCall kMissingCalls[] = {
     {SYS_inotify_init, "inotify_init", Held::kRefused},
     {SYS_inotify_init1, "inotify_init1", Held::kRefused},
     {SYS_pidfd_open, "pidfd_open", Held::kRefused},
+    {SYS_pidfd_send_signal, "pidfd_send_signal", Held::kRefused},
+    {SYS_pidfd_getfd, "pidfd_getfd", Held::kRefused},
+    {SYS_process_madvise, "process_madvise", Held::kRefused},
+    {SYS_process_mrelease, "process_mrelease", Held::kRefused},
+    {SYS_bpf, "bpf", Held::kRefused},
     {SYS_openat2, "openat2", Held::kRefused},
     {SYS_userfaultfd, "userfaultfd", Held::kRefused},
     {SYS_perf_event_open, "perf_event_open", Held::kRefused},
@@ -25,6 +33,15 @@ constexpr AnsweredCall kMissingCalls[] = {
     {SYS_recvmmsg, "recvmmsg", Held::kAlways, nullptr, nullptr, "datagrams reach nobody"},
     {SYS_ptrace, "ptrace", Held::kAlways, nullptr, nullptr,
      "a debugger cannot run inside: the simulator holds the program in the same way"},
+    {SYS_rt_sigqueueinfo, "rt_sigqueueinfo", Held::kAlways, nullptr, nullptr, kNoSignalValues},
+    {SYS_rt_tgsigqueueinfo, "rt_tgsigqueueinfo", Held::kAlways, nullptr, nullptr, kNoSignalValues},
+    {SYS_settimeofday, "settimeofday", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_clock_settime, "clock_settime", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_adjtimex, "adjtimex", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_clock_adjtime, "clock_adjtime", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_sethostname, "sethostname", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_setdomainname, "setdomainname", Held::kAlways, nullptr, nullptr, kOfRealMachine},
+    {SYS_reboot, "reboot", Held::kAlways, nullptr, nullptr, kOfRealMachine},
     {SYS_msgget, "msgget", Held::kAlways, nullptr, nullptr, "System V queues"},
     {SYS_semget, "semget", Held::kAlways, nullptr, nullptr, "System V semaphores"},
 };
@@ -33,7 +50,7 @@ constexpr AnsweredCall kMissingCalls[] = {
 constexpr std::array kTables{&futex_calls,      &disk_calls,     &time_calls,    &thread_calls,
                              &process_calls,    &signal_calls,   &machine_calls, &path_calls,
                              &descriptor_calls, &transfer_calls, &waiting_calls, &socket_calls,
-                             &missing_calls};
+                             &numbered_calls,   &missing_calls};
 
 bool is_held(Held when, const Options& options) {
   const GuestDisk* const disk = options.disk;

@@ -54,6 +54,7 @@ Thread& adopt(System& system, Thread& parent, pid_t real) {
   if ((wish.flags & CLONE_CHILD_SETTID) != 0) child.memory.put(wish.child_word, child.id);
   if ((wish.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_address = wish.child_word;
   child.process.holds_parent = !is_thread && (wish.flags & CLONE_VFORK) != 0;
+  child.scheduling = parent.scheduling;
   system.on_thread(child);
   return child;
 }

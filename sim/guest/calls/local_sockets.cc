@@ -33,7 +33,9 @@ std::string identity_of(const Caller& caller, const std::string& name) {
 }
 
 int64_t make_socket_file(const Caller& caller, const std::string& name) {
-  const std::string real = caller.system.paths.to_real(name);
+  const std::string real =
+      caller.real_path(name, AT_FDCWD, {.follows_link = false, .change = PathUse::Change::kCreate});
+  if (real.size() >= kPageBytes) return -ENAMETOOLONG;
   std::memcpy(caller.system.tracer.room(), real.c_str(), real.size() + 1);
   const int64_t made = caller.perform(
       {.number = SYS_mknodat,

@@ -63,9 +63,14 @@ int64_t tell_processor(Caller& caller) {
 }
 
 int64_t tell_processors(Caller& caller) {
+  if (caller.thread_with(caller.arg(0)) == nullptr) return -ESRCH;
   if (caller.arg(1) < sizeof(uint64_t)) return -EINVAL;
   caller.memory().put(caller.arg(2), uint64_t{1});
   return sizeof(uint64_t);
+}
+
+int64_t choose_processors(Caller& caller) {
+  return caller.thread_with(caller.arg(0)) == nullptr ? -ESRCH : 0;
 }
 
 int64_t accept_quietly(Caller&) { return 0; }
@@ -75,6 +80,8 @@ int64_t accept_quietly(Caller&) { return 0; }
 int64_t tell_limit(Caller& caller) {
   const bool has_process = caller.call().number == SYS_prlimit64;
   const size_t resource = has_process ? 1 : 0;
+  const Thread* const thread = caller.thread_with(has_process ? caller.arg(0) : 0);
+  if (thread == nullptr) return -ESRCH;
   if (caller.arg(resource) == RLIMIT_NOFILE) {
     const uint64_t to = has_process ? caller.arg(3) : caller.arg(1);
     const bool is_question = has_process || caller.call().number == SYS_getrlimit;
@@ -83,8 +90,7 @@ int64_t tell_limit(Caller& caller) {
     return 0;
   }
   SystemCall call = caller.call();
-  // 0 means the calling process; the guest only knows its simulated number.
-  if (has_process) call.args[0] = 0;
+  if (has_process && call.args[0] != 0) call.args[0] = static_cast<uint64_t>(thread->real);
   return caller.perform(call);
 }
 
@@ -105,7 +111,7 @@ constexpr AnsweredCall kMachineCalls[] = {
     {SYS_uname, "uname", Held::kAlways, &tell_names},
     {SYS_getcpu, "getcpu", Held::kAlways, &tell_processor},
     {SYS_sched_getaffinity, "sched_getaffinity", Held::kAlways, &tell_processors},
-    {SYS_sched_setaffinity, "sched_setaffinity", Held::kAlways, &accept_quietly},
+    {SYS_sched_setaffinity, "sched_setaffinity", Held::kAlways, &choose_processors},
     {SYS_getrlimit, "getrlimit", Held::kAlways, &tell_limit},
     {SYS_setrlimit, "setrlimit", Held::kAlways, &tell_limit},
     {SYS_prlimit64, "prlimit64", Held::kAlways, &tell_limit},

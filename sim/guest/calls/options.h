@@ -10,6 +10,7 @@
 
 #include "broker/base/time.h"
 #include "broker/env/task.h"
+#include "sim/guest/calls/overlay.h"
 #include "sim/guest/calls/paths.h"
 #include "sim/guest/tracing/launch.h"
 
@@ -46,8 +47,9 @@ struct Options {
   std::string folder;              // a real directory that serves as the guest's /tmp
   std::vector<std::string> shown;  // real directories in /tmp that the guest sees as they are
   std::vector<Mount> mounts;
-  std::string reported_from;             // events name files below this directory relative to it
-  WallTime real_begin{INT64_MAX};        // files changed since then have simulated times
+  Overlay* overlay = nullptr;      // must outlive the guest; null: it changes real directories
+  std::string reported_from;       // events name files below this directory relative to it
+  WallTime real_begin{INT64_MAX};  // files changed since then have simulated times
   Duration call_time = microseconds(1);  // duration of a held call
   GuestDisk* disk = nullptr;             // must outlive the guest; null: the kernel syncs files
   bool reports_effects = false;          // on files, to the observer

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Calls that take paths. The kernel executes them with the guest's own /tmp; the simulator provides
+// Calls that take paths. The kernel executes them with the real paths; the simulator provides
 // some files of the machine itself.
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <utility>
@@ -23,62 +24,119 @@ std::string path_at(const Caller& caller, size_t number) {
   return caller.memory().text(caller.arg(number));
 }
 
-// Replaces a path argument of the call by the real path. `which` is 0 or 1: the place in the shared
-// page.
-void put_path(Caller& caller, const std::string& real, size_t number, size_t which,
-              SystemCall& call) {
-  const size_t at = which * kPathRoom;
-  if (real.size() >= kPathRoom) return;  // too long for a path in /tmp
-  std::memcpy(caller.system.tracer.room() + at, real.c_str(), real.size() + 1);
-  call.args[number] = kRoomAddress + at;
+constexpr PathUse kFollows{};
+constexpr PathUse kOfLink{.follows_link = false};
+constexpr PathUse kCreates{.follows_link = false, .change = PathUse::Change::kCreate};
+constexpr PathUse kReplaces{.follows_link = false, .change = PathUse::Change::kReplace};
+
+struct PathArgument {
+  size_t number = 0;
+  PathUse use{};
+  bool has_folder = false;  // in the argument before it
+  size_t flags = 0;         // the argument that can override use.follows_link; 0: none
+
+  int folder(const Caller& caller) const {
+    return has_folder ? caller.descriptor(number - 1) : AT_FDCWD;
+  }
+};
+
+constexpr PathArgument plain(size_t number, PathUse use = kFollows) { return {number, use}; }
+constexpr PathArgument in_folder(size_t number, PathUse use = kFollows, size_t flags = 0) {
+  return {number, use, true, flags};
 }
 
-template <size_t... kNumbers>
+// A call whose paths are being replaced by the real ones.
+class RealCall {
+ public:
+  explicit RealCall(Caller& caller) : caller_(caller), call_(caller.call()) {}
+
+  void replace(size_t number, const std::string& real) {
+    is_too_long_ |= real.size() >= kPathRoom;
+    if (is_too_long_) return;
+    std::memcpy(caller_.system.tracer.room() + used_, real.c_str(), real.size() + 1);
+    call_.args[number] = kRoomAddress + used_;
+    used_ += kPathRoom;
+  }
+
+  RealCall& translate(PathArgument argument) {
+    const uint64_t flags = argument.flags == 0 ? 0 : caller_.arg(argument.flags);
+    if ((flags & (AT_SYMLINK_FOLLOW | AT_SYMLINK_NOFOLLOW)) != 0)
+      argument.use.follows_link = (flags & AT_SYMLINK_FOLLOW) != 0;
+    const std::string path = path_at(caller_, argument.number);
+    const std::string real = caller_.real_path(path, argument.folder(caller_), argument.use);
+    if (real != path) replace(argument.number, real);
+    return *this;
+  }
+
+  int64_t perform() const { return is_too_long_ ? -ENAMETOOLONG : caller_.perform(call_); }
+  // Like perform(), but leaves an unchanged call to the kernel, which saves a stop.
+  int64_t pass() const { return used_ == 0 && !is_too_long_ ? kKernelDoesIt : perform(); }
+
+ private:
+  Caller& caller_;
+  SystemCall call_;
+  size_t used_ = 0;  // bytes of the shared page
+  bool is_too_long_ = false;
+};
+
+template <PathArgument... kArguments>
 int64_t pass_paths(Caller& caller) {
-  SystemCall call = caller.call();
-  size_t which = 0;
-  bool has_changed = false;
-  const auto pass = [&](size_t number) {
-    const std::string path = path_at(caller, number);
-    const std::string real = caller.system.paths.to_real(path);
-    if (real != path) put_path(caller, real, number, which, call);
-    has_changed |= real != path;
-    ++which;
-  };
-  (pass(kNumbers), ...);
-  return has_changed ? caller.perform(call) : kKernelDoesIt;
+  RealCall call(caller);
+  (call.translate(kArguments), ...);
+  return call.pass();
+}
+
+template <PathArgument kFrom, PathArgument kTo>
+int64_t rename_path(Caller& caller) {
+  if (const Overlay* const overlay = caller.system.options.overlay) {
+    const auto real = [&](const PathArgument& each) {
+      return caller.real_path(path_at(caller, each.number), each.folder(caller), kReplaces);
+    };
+    const std::string from = real(kFrom);
+    const std::string to = real(kTo);
+    if (overlay->is_above(from, to)) return -EINVAL;
+    if (struct stat status{}; overlay->is_above(to, from) && ::lstat(from.c_str(), &status) == 0)
+      return -ENOTEMPTY;
+  }
+  return pass_paths<kFrom, kTo>(caller);
+}
+
+// The kernel follows links by itself, so a target in the guest's /tmp is stored as a real path.
+template <PathArgument kLink>
+int64_t make_link(Caller& caller) {
+  RealCall call(caller);
+  call.replace(0, caller.system.paths.to_real(path_at(caller, 0)));
+  return call.translate(kLink).perform();
 }
 
 int64_t open_file(Caller& caller) {
-  const bool has_folder = caller.call().number == SYS_openat;
-  const size_t number = has_folder ? 1 : 0;
-  const uint64_t flags = caller.arg(number + 1);
-  const std::string path = path_at(caller, number);
+  PathArgument argument = caller.call().number == SYS_openat ? in_folder(1) : plain(0);
+  const uint64_t flags = caller.call().number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
+                                                           : caller.arg(argument.number + 1);
+  const std::string path = path_at(caller, argument.number);
   if (std::unique_ptr<File> file = open_machine_file(path, caller.system)) {
     const FileNumber made = caller.system.files.add(std::move(file));
     return caller.process().descriptors.add(made, (flags & O_CLOEXEC) != 0);
   }
   if (is_of_real_machine(path)) return -ENOENT;
-  const std::string real = caller.system.paths.to_real(path);
-  if ((flags & (O_ACCMODE | O_TRUNC | O_DIRECTORY)) == O_RDONLY &&
-      !caller.system.paths.is_private(real))
-    caller.system.read_files.note(
-        path, caller.place_of(path, has_folder ? caller.descriptor() : AT_FDCWD));
-  const bool may_write = (flags & O_ACCMODE) != O_RDONLY;
-  if (real == path && !may_write) return kKernelDoesIt;
-  SystemCall call = caller.call();
-  if (real != path) put_path(caller, real, number, 0, call);
-  const int64_t opened = caller.perform(call);
-  if (may_write && opened >= 0)
+  if ((flags & (O_ACCMODE | O_TRUNC | O_DIRECTORY)) == O_RDONLY)
+    caller.system.read_files.note(path, caller.place_of(path, argument.folder(caller)));
+  if ((flags & O_CREAT) != 0) argument.use = kCreates;
+  argument.use.follows_link =
+      (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
+  RealCall call(caller);
+  call.translate(argument);
+  if ((flags & O_ACCMODE) == O_RDONLY) return call.pass();
+  const int64_t opened = call.perform();
+  if (opened >= 0)
     caller.system.file_times.note_opened(caller.place_of(opened),
                                          caller.system.env.clock.wall_now());
   return opened;
 }
 
-template <size_t kPath, size_t kStatus, class Status = struct stat>
+template <PathArgument kPath, size_t kStatus, class Status = struct stat>
 int64_t tell_kernels_status(Caller& caller) {
-  int64_t result = pass_paths<kPath>(caller);
-  if (result == kKernelDoesIt) result = caller.perform(caller.call());
+  const int64_t result = RealCall(caller).translate(kPath).perform();
   if (result == 0) caller.correct_times<Status>(caller.arg(kStatus));
   return result;
 }
@@ -87,7 +145,8 @@ int64_t tell_kernels_status(Caller& caller) {
 int64_t tell_file_status(Caller& caller) {
   const File* const file = caller.file();
   const bool is_ours = file != nullptr && caller.file_as<KernelFile>() == nullptr;
-  if (!is_ours || !path_at(caller, 1).empty()) return tell_kernels_status<1, 2>(caller);
+  if (!is_ours || !path_at(caller, 1).empty())
+    return tell_kernels_status<in_folder(1, kFollows, 3), 2>(caller);
   caller.memory().put(caller.arg(2), status_of(*file, caller.descriptor()));
   return 0;
 }
@@ -96,7 +155,7 @@ int64_t tell_more_status(Caller& caller) {
   const File* const file = caller.file();
   const bool is_ours = file != nullptr && caller.file_as<KernelFile>() == nullptr;
   if (!is_ours || !path_at(caller, 1).empty())
-    return tell_kernels_status<1, 4, struct statx>(caller);
+    return tell_kernels_status<in_folder(1, kFollows, 2), 4, struct statx>(caller);
   struct statx status{};
   status.stx_mask = STATX_BASIC_STATS;
   status.stx_mode = static_cast<uint16_t>(file->type() | 0600U);
@@ -108,83 +167,91 @@ int64_t tell_more_status(Caller& caller) {
   return 0;
 }
 
-// Lets the kernel return a path, and replaces it by the path that the guest should see.
-int64_t give_path(Caller& caller, size_t buffer, size_t end_bytes) {
-  const int64_t size = caller.perform(caller.call());
-  if (size <= 0) return size;
-  std::string real(static_cast<size_t>(size) - end_bytes, '\0');
+// Returns the `size` bytes that the kernel has written to the argument `buffer`.
+std::string returned_path(const Caller& caller, size_t buffer, int64_t size) {
+  std::string real(static_cast<size_t>(size), '\0');
   caller.memory().read(caller.arg(buffer), real.data(), real.size());
-  const std::string path = caller.system.paths.to_guest(real);
-  const size_t given = path.size() + end_bytes;
-  if (path != real) caller.memory().write(caller.arg(buffer), path.c_str(), given);
-  return static_cast<int64_t>(given);
+  return real;
 }
 
-int64_t tell_folder(Caller& caller) { return give_path(caller, 0, 1); }
+int64_t tell_folder(Caller& caller) {
+  const int64_t size = caller.perform(caller.call());
+  if (size <= 0) return size;
+  const std::string path = caller.guest_path(returned_path(caller, 0, size - 1));
+  if (path.size() >= caller.arg(1)) return -ERANGE;
+  caller.memory().write(caller.arg(0), path.c_str(), path.size() + 1);
+  return static_cast<int64_t>(path.size() + 1);
+}
 
+// Links in /proc contain real paths and numbers.
+template <PathArgument kLink>
 int64_t follow_link(Caller& caller) {
-  const size_t number = caller.call().number == SYS_readlinkat ? 1 : 0;
-  if (path_at(caller, number).starts_with("/proc/")) return give_path(caller, number + 1, 0);
-  return number == 1 ? pass_paths<1>(caller) : pass_paths<0>(caller);
+  const std::string link = path_at(caller, kLink.number);
+  if (!link.starts_with("/proc/")) return pass_paths<kLink>(caller);
+  const int64_t size = RealCall(caller).translate(kLink).perform();
+  if (size <= 0) return size;
+  std::string path = caller.guest_path(returned_path(caller, kLink.number + 1, size));
+  if (link == "/proc/self" || link == "/proc/thread-self")
+    path.replace(0, path.find('/'), std::to_string(caller.process().id));
+  path.resize(std::min<size_t>(path.size(), caller.arg(kLink.number + 2)));
+  caller.memory().write(caller.arg(kLink.number + 1), path.data(), path.size());
+  return static_cast<int64_t>(path.size());
 }
 
 constexpr AnsweredCall kPathCalls[] = {
     {SYS_open, "open", Held::kAlways, &open_file},
     {SYS_openat, "openat", Held::kAlways, &open_file},
-    {SYS_creat, "creat", Held::kAlways, &pass_paths<0>},
-    {SYS_stat, "stat", Held::kAlways, &tell_kernels_status<0, 1>},
-    {SYS_lstat, "lstat", Held::kAlways, &tell_kernels_status<0, 1>},
+    {SYS_creat, "creat", Held::kAlways, &open_file},
+    {SYS_stat, "stat", Held::kAlways, &tell_kernels_status<plain(0), 1>},
+    {SYS_lstat, "lstat", Held::kAlways, &tell_kernels_status<plain(0, kOfLink), 1>},
     {SYS_newfstatat, "newfstatat", Held::kAlways, &tell_file_status},
     {SYS_statx, "statx", Held::kAlways, &tell_more_status},
-    {SYS_statfs, "statfs", Held::kAlways, &pass_paths<0>},
-    {SYS_access, "access", Held::kAlways, &pass_paths<0>},
-    {SYS_faccessat, "faccessat", Held::kAlways, &pass_paths<1>},
-    {SYS_faccessat2, "faccessat2", Held::kAlways, &pass_paths<1>},
-    {SYS_readlink, "readlink", Held::kAlways, &follow_link},
-    {SYS_readlinkat, "readlinkat", Held::kAlways, &follow_link},
+    {SYS_readlink, "readlink", Held::kAlways, &follow_link<plain(0, kOfLink)>},
+    {SYS_readlinkat, "readlinkat", Held::kAlways, &follow_link<in_folder(1, kOfLink)>},
     {SYS_getcwd, "getcwd", Held::kAlways, &tell_folder},
-    {SYS_chdir, "chdir", Held::kAlways, &pass_paths<0>},
-    {SYS_mkdir, "mkdir", Held::kAlways, &pass_paths<0>},
-    {SYS_mkdirat, "mkdirat", Held::kAlways, &pass_paths<1>},
-    {SYS_mknod, "mknod", Held::kAlways, &pass_paths<0>},
-    {SYS_mknodat, "mknodat", Held::kAlways, &pass_paths<1>},
-    {SYS_rmdir, "rmdir", Held::kAlways, &pass_paths<0>},
-    {SYS_unlink, "unlink", Held::kAlways, &pass_paths<0>},
-    {SYS_unlinkat, "unlinkat", Held::kAlways, &pass_paths<1>},
-    {SYS_rename, "rename", Held::kAlways, &pass_paths<0, 1>},
-    {SYS_renameat, "renameat", Held::kAlways, &pass_paths<1, 3>},
-    {SYS_renameat2, "renameat2", Held::kAlways, &pass_paths<1, 3>},
-    {SYS_link, "link", Held::kAlways, &pass_paths<0, 1>},
-    {SYS_linkat, "linkat", Held::kAlways, &pass_paths<1, 3>},
-    {SYS_symlink, "symlink", Held::kAlways, &pass_paths<0, 1>},
-    {SYS_symlinkat, "symlinkat", Held::kAlways, &pass_paths<0, 2>},
-    {SYS_chmod, "chmod", Held::kAlways, &pass_paths<0>},
-    {SYS_fchmodat, "fchmodat", Held::kAlways, &pass_paths<1>},
-    {SYS_chown, "chown", Held::kAlways, &pass_paths<0>},
-    {SYS_lchown, "lchown", Held::kAlways, &pass_paths<0>},
-    {SYS_fchownat, "fchownat", Held::kAlways, &pass_paths<1>},
-    {SYS_getxattr, "getxattr", Held::kAlways, &pass_paths<0>},
-    {SYS_lgetxattr, "lgetxattr", Held::kAlways, &pass_paths<0>},
-    {SYS_listxattr, "listxattr", Held::kAlways, &pass_paths<0>},
-    {SYS_llistxattr, "llistxattr", Held::kAlways, &pass_paths<0>},
-    {SYS_truncate, "truncate", Held::kAlways, &pass_paths<0>},
-    {SYS_utime, "utime", Held::kAlways, &pass_paths<0>},
-    {SYS_utimes, "utimes", Held::kAlways, &pass_paths<0>},
-    {SYS_utimensat, "utimensat", Held::kAlways, &pass_paths<1>},
+    {SYS_statfs, "statfs", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_access, "access", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_chdir, "chdir", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_chmod, "chmod", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_chown, "chown", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_getxattr, "getxattr", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_setxattr, "setxattr", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_listxattr, "listxattr", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_removexattr, "removexattr", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_truncate, "truncate", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_utime, "utime", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_utimes, "utimes", Held::kAlways, &pass_paths<plain(0)>},
+    {SYS_lchown, "lchown", Held::kAlways, &pass_paths<plain(0, kOfLink)>},
+    {SYS_lgetxattr, "lgetxattr", Held::kAlways, &pass_paths<plain(0, kOfLink)>},
+    {SYS_lsetxattr, "lsetxattr", Held::kAlways, &pass_paths<plain(0, kOfLink)>},
+    {SYS_llistxattr, "llistxattr", Held::kAlways, &pass_paths<plain(0, kOfLink)>},
+    {SYS_lremovexattr, "lremovexattr", Held::kAlways, &pass_paths<plain(0, kOfLink)>},
+    {SYS_faccessat, "faccessat", Held::kAlways, &pass_paths<in_folder(1)>},
+    {SYS_fchmodat, "fchmodat", Held::kAlways, &pass_paths<in_folder(1)>},
+    {SYS_futimesat, "futimesat", Held::kAlways, &pass_paths<in_folder(1)>},
+    {SYS_faccessat2, "faccessat2", Held::kAlways, &pass_paths<in_folder(1, kFollows, 3)>},
+    {SYS_utimensat, "utimensat", Held::kAlways, &pass_paths<in_folder(1, kFollows, 3)>},
+    {SYS_fchownat, "fchownat", Held::kAlways, &pass_paths<in_folder(1, kFollows, 4)>},
+    {SYS_mkdir, "mkdir", Held::kAlways, &pass_paths<plain(0, kCreates)>},
+    {SYS_mknod, "mknod", Held::kAlways, &pass_paths<plain(0, kCreates)>},
+    {SYS_mkdirat, "mkdirat", Held::kAlways, &pass_paths<in_folder(1, kCreates)>},
+    {SYS_mknodat, "mknodat", Held::kAlways, &pass_paths<in_folder(1, kCreates)>},
+    {SYS_rmdir, "rmdir", Held::kAlways, &pass_paths<plain(0, kReplaces)>},
+    {SYS_unlink, "unlink", Held::kAlways, &pass_paths<plain(0, kReplaces)>},
+    {SYS_unlinkat, "unlinkat", Held::kAlways, &pass_paths<in_folder(1, kReplaces)>},
+    {SYS_rename, "rename", Held::kAlways, &rename_path<plain(0, kReplaces), plain(1, kReplaces)>},
+    {SYS_renameat, "renameat", Held::kAlways,
+     &rename_path<in_folder(1, kReplaces), in_folder(3, kReplaces)>},
+    {SYS_renameat2, "renameat2", Held::kAlways,
+     &rename_path<in_folder(1, kReplaces), in_folder(3, kReplaces)>},
+    {SYS_link, "link", Held::kAlways, &pass_paths<plain(0, kOfLink), plain(1, kCreates)>},
+    {SYS_linkat, "linkat", Held::kAlways,
+     &pass_paths<in_folder(1, kOfLink, 4), in_folder(3, kCreates)>},
+    {SYS_symlink, "symlink", Held::kAlways, &make_link<plain(1, kCreates)>},
+    {SYS_symlinkat, "symlinkat", Held::kAlways, &make_link<in_folder(2, kCreates)>},
 };
 
 }  // namespace
-
-std::string Caller::place_of(const std::string& path, int folder) const {
-  if (path.starts_with('/')) return system.paths.to_real(path);
-  return (folder == AT_FDCWD ? "/proc/" + std::to_string(thread.real) + "/cwd/"
-                             : place_of(folder) + "/") +
-         path;
-}
-
-std::string Caller::place_of(int64_t descriptor) const {
-  return "/proc/" + std::to_string(thread.real) + "/fd/" + std::to_string(descriptor);
-}
 
 std::span<const AnsweredCall> path_calls() { return kPathCalls; }
 

@@ -9,10 +9,6 @@ namespace {
 
 constexpr std::string_view kTemporary = "/tmp";
 
-bool is_within(std::string_view path, std::string_view folder) {
-  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
-}
-
 // Returns `path` with its first part `from` replaced by `to`.
 std::string moved(std::string_view path, std::string_view from, const std::string& to) {
   return to + std::string(path.substr(from.size()));

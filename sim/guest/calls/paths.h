@@ -10,6 +10,10 @@
 
 namespace faultline::guest {
 
+inline bool is_within(std::string_view path, std::string_view folder) {
+  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+}
+
 struct Mount {
   std::string guest;  // the path that the guest uses
   std::string real;

@@ -22,8 +22,9 @@ int64_t become_program(Caller& caller) {
   }
   const size_t number = caller.call().number == SYS_execveat ? 1 : 0;
   const std::string path = caller.memory().text(caller.arg(number));
-  const std::string real = caller.system.paths.to_real(path);
-  caller.system.read_files.note(path, caller.place_of(path, AT_FDCWD));
+  const int folder = number == 1 ? caller.descriptor() : AT_FDCWD;
+  const std::string real = caller.real_path(path, folder);
+  caller.system.read_files.note(path, caller.place_of(path, folder));
   SystemCall call = caller.call();
   if (real != path && real.size() < kPageBytes) {
     std::memcpy(caller.system.tracer.room(), real.c_str(), real.size() + 1);

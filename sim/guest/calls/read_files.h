@@ -7,22 +7,22 @@
 #include <string>
 
 #include "broker/env/probe.h"
+#include "sim/guest/calls/options.h"
 
 namespace faultline::guest {
 
 class ReadFiles {
  public:
-  // Files below the directory `from` are reported relative to it, so that the events do not depend
-  // on where it is.
-  ReadFiles(Probe& probe, const std::string& from)
-      : probe_(probe), from_(from.empty() ? from : from + "/") {}
+  ReadFiles(Probe& probe, const Options& options) : probe_(probe), options_(options) {}
 
   // Call before the guest opens `path`, which is `real` on this machine.
   void note(const std::string& path, const std::string& real);
 
  private:
+  std::string name_of(const std::string& path, const std::string& real) const;
+
   Probe& probe_;
-  const std::string from_;
+  const Options& options_;
   std::set<std::string> noted_;
 };
 

@@ -42,6 +42,14 @@ struct PollCounts {
   int found = 0;
 };
 
+// What a thread has asked of the scheduler. New threads inherit it.
+struct Scheduling {
+  int32_t policy = 0;
+  int32_t priority = 0;
+  int32_t nice = 0;
+  int32_t io_priority = 0;
+};
+
 struct Thread {
   Thread(pid_t real_id, int32_t own_id, Process& owner, Timers& timers)
       : real(real_id), id(own_id), process(owner), memory(real_id), alarm(timers) {}
@@ -56,6 +64,7 @@ struct Thread {
   int path_questions = 0;      // consecutive calls that only ask about paths
   bool keeps_turn = false;     // its latest call took no time and gave others no turn
   PollCounts looks{};
+  Scheduling scheduling{};
   Alarm alarm;  // wakes the thread when it waits
   bool waits_for_change = false;
   bool is_interrupted = false;               // a signal arrived during its wait

@@ -2,9 +2,13 @@
 #include "sim/guest/tracing/held_filter.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/audit.h>
 #include <linux/seccomp.h>
+#include <linux/sockios.h>
 #include <stddef.h>
+#include <sys/ioctl.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 
 namespace faultline::guest {
@@ -13,6 +17,22 @@ namespace {
 constexpr uint32_t kNumberField = offsetof(seccomp_data, nr);
 constexpr uint32_t kMachineField = offsetof(seccomp_data, arch);
 constexpr uint32_t kFirstArgument = offsetof(seccomp_data, args);  // its low 32 bits
+
+// A command that takes the number of a process, in a call that the kernel may otherwise execute.
+struct NumberedCommand {
+  uint32_t call;
+  uint32_t argument;
+  uint32_t command;
+  uint32_t error;  // 0: it succeeds without an effect
+};
+
+constexpr uint32_t kScheduleCore = 62;  // PR_SCHED_CORE, since Linux 5.14
+constexpr NumberedCommand kNumberedCommands[] = {
+    {SYS_fcntl, 1, F_SETOWN, 0},           {SYS_fcntl, 1, F_SETOWN_EX, 0},
+    {SYS_ioctl, 1, FIOSETOWN, ENOTTY},     {SYS_ioctl, 1, SIOCSPGRP, ENOTTY},
+    {SYS_ioctl, 1, TIOCSPGRP, ENOTTY},     {SYS_prctl, 0, PR_SET_PTRACER, 0},
+    {SYS_prctl, 0, kScheduleCore, EINVAL},
+};
 
 sock_filter load(uint32_t offset) { return {BPF_LD | BPF_W | BPF_ABS, 0, 0, offset}; }
 sock_filter leave(uint32_t action) { return {BPF_RET | BPF_K, 0, 0, action}; }
@@ -56,7 +76,14 @@ std::vector<sock_filter> held_filter(std::span<const HeldCall> calls, bool lays_
   std::vector<sock_filter> filter{load(kMachineField),
                                   {BPF_JMP | BPF_JEQ | BPF_K, 1, 0, AUDIT_ARCH_X86_64},
                                   leave(SECCOMP_RET_ERRNO | ENOSYS),  // calls of 32-bit programs
-                                  load(kNumberField)};
+                                  load(kNumberField),
+                                  skip_unless(BPF_JGT, kLastCall, 1),
+                                  leave(SECCOMP_RET_ERRNO | ENOSYS)};
+  for (const NumberedCommand& each : kNumberedCommands)
+    filter.insert(filter.end(), {skip_unless(BPF_JEQ, each.call, 4),
+                                 load(kFirstArgument + each.argument * uint32_t{sizeof(uint64_t)}),
+                                 skip_unless(BPF_JEQ, each.command, 1),
+                                 leave(SECCOMP_RET_ERRNO | each.error), load(kNumberField)});
   for (const HeldCall& call : calls) {
     const std::vector<sock_filter> action = action_of(call, lays_out_memory);
     filter.push_back(skip_unless(BPF_JEQ, call.number, static_cast<uint8_t>(action.size())));

@@ -26,6 +26,10 @@ constexpr bool is_of_kernel(int descriptor) {
          descriptor >= kGuestFilesEnd;
 }
 
+// The last call of Linux 6.1, the release that guests see. Later ones fail with ENOSYS, because
+// they might take the number of a process.
+inline constexpr unsigned kLastCall = 450;
+
 enum class Held : uint8_t {
   kAlways,
   kByDescriptor,  // if the first argument is one of the simulator's descriptors

@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Makes random calls on the names below state/, and prints their results. Usage: file_changes.py SEED"""
+import os
+import pathlib
+import random
+import stat
+import sys
+
+draw = random.Random(int(sys.argv[1]))
+TOP = os.path.realpath("state")
+
+
+def path():
+    start = draw.choice(["state", TOP, "state/../state", f"{TOP}/."])
+    return "/".join([start, *draw.choices("abfln", k=draw.choice([1, 1, 2, 2, 3]))])
+
+
+def from_descriptor():
+    folder = os.open(path(), os.O_DIRECTORY)
+    os.mkdir("n", dir_fd=folder)
+    os.close(folder)
+
+
+CALLS = {
+    "create": lambda: pathlib.Path(path()).touch(exist_ok=False),
+    "open": lambda: os.close(os.open(path(), os.O_CREAT | os.O_WRONLY)),
+    "read": lambda: pathlib.Path(path()).read_bytes(),
+    "mkdir": lambda: os.mkdir(path() + draw.choice(["", "/"])),
+    "mkdirat": from_descriptor,
+    "rmdir": lambda: os.rmdir(path()),
+    "unlink": lambda: os.unlink(path()),
+    "rename": lambda: os.rename(path(), path()),
+    "symlink": lambda: os.symlink(draw.choice("abf"), path()),
+    "readlink": lambda: os.readlink(path()),
+    "stat": lambda: stat.filemode(os.stat(path()).st_mode),
+    "lstat": lambda: stat.filemode(os.lstat(path()).st_mode),
+    "list": lambda: sorted((each.name, each.is_dir(follow_symlinks=False), each.is_symlink()) for each in os.scandir(path())),
+}
+for name in draw.choices(list(CALLS), k=300):
+    try:
+        print(name, CALLS[name]())
+    except OSError as error:
+        print(name, error.strerror)

@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Goal: no process number of a simulated program reaches the real kernel.
+Method: every call in the kernel's table must be held or known to take none; a program tries the others on a child of this test."""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import unittest
+
+from checkout import Checkout
+
+HERE = pathlib.Path(__file__).resolve().parent
+GUEST = HERE.parents[1] / "sim/guest"
+MACROS = subprocess.check_output([os.environ.get("CXX", "c++"), "-dM", "-E", "-xc++", "-"], input="#include <sys/syscall.h>", text=True)
+# Old headers lack the first two.
+TABLE = {"pidfd_open": 434, "cachestat": 451, **{name: int(number) for name, number in re.findall(r"__NR_(\w+) (\d+)", MACROS)}}
+
+
+class SystemCalls(Checkout):
+    def command(self, process):
+        self.write("table.json", json.dumps(TABLE))
+        shutil.copy(HERE / "programs/numbered_calls.py", self.folder)
+        return f"{sys.executable} numbered_calls.py table.json {process}"
+
+    def test_every_call_is_held_or_takes_no_process(self):
+        sources = "".join(path.read_text(encoding="utf-8") for path in (*GUEST.glob("calls/*_calls.cc"), *GUEST.glob("tracing/held_filter.*")))
+        last = int(re.search(r"kLastCall = (\d+)", sources)[1])
+        harmless = (HERE / "calls_without_process.txt").read_text(encoding="utf-8").partition("\n")[2].split()
+        self.assertGreater(len(TABLE), 330)
+        self.assertEqual([], [name for name, number in TABLE.items() if number <= last and name not in harmless and f"{{SYS_{name}," not in sources])
+
+    def test_calls_on_its_own_number_have_the_kernels_results(self):
+        command = self.command("self")
+        self.assertEqual(subprocess.check_output(command, shell=True, cwd=self.folder, text=True).splitlines(), self.printed(command))
+
+    def test_a_real_process_does_not_exist_for_it(self):
+        children = [self.enterContext(subprocess.Popen(["cat"], stdin=subprocess.PIPE)).pid for _ in range(3)]
+        other = next(each for each in children if each not in (100, 101))  # the numbers of the shell and the program
+        before = os.sched_getscheduler(other), os.getpriority(os.PRIO_PROCESS, other)
+        results = dict(line.split() for line in self.printed(self.command(other)))
+        self.assertEqual({"access": "ENOENT", "wait4": "ECHILD", "clock_getres": "EINVAL", "prctl": "EINVAL"},
+                         {name: result for name, result in results.items() if result not in ("ESRCH", "ENOSYS")})
+        self.assertEqual(before, (os.sched_getscheduler(other), os.getpriority(os.PRIO_PROCESS, other)))
+
+
+if __name__ == "__main__":
+    unittest.main()
