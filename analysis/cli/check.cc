@@ -166,6 +166,8 @@ std::expected<Job, Exit> choose_campaign(const CheckOptions& options, const Cons
 std::expected<Job, Exit> prepare(const CheckOptions& options, const Console& console) {
   auto job = choose_campaign(options, console);
   if (!job) return job;
+  if (!options.resume.empty())
+    warn_of_other_program(options.resume, job->results, job->scenario, console);
   job->results.options = program_options(console);
   job->results_file = options.results.empty() ? options.resume : options.results;
   if (!job->results.seeds.last && options.time.empty() && options.stop_on == "never")
@@ -189,7 +191,6 @@ class Watcher {
   }
 
   void played(const search::Played& played) {
-    count(played.outcome);
     const search::Outcome& outcome = played.outcome;
     if (options_.fingerprints) {
       const std::string line = fmt::format("{} {} {}\n", outcome.seed,
@@ -206,7 +207,6 @@ class Watcher {
     line_.show([this](int64_t) { return progress_line(progress_, console_); });
   }
 
- private:
   void count(const search::Outcome& outcome) {
     ++progress_.done;
     progress_.unknown +=
@@ -217,6 +217,7 @@ class Watcher {
     progress_.signatures = signatures_.size();
   }
 
+ private:
   const CheckOptions& options_;
   const Console& console_;
   Progress progress_;
@@ -263,11 +264,14 @@ search::CampaignEnd play_all(const CheckOptions& options, Job& job, search::Resu
   search::CampaignOptions campaign{
       .jobs = job.jobs, .time_ms = job.time_ms, .failures_max = job.failures_max};
   campaign.hang_ms += job.scenario.faults.episodes * 120'000;
-  campaign.is_interrupted = InterruptGuard::was_interrupted;
-  campaign.on_played = [&](const search::Played& played) {
-    file.add(played.outcome);
-    watcher.played(played);
+  campaign.is_interrupted = [&] {
+    return InterruptGuard::was_interrupted() || !file.error().empty();
   };
+  campaign.on_arrived = [&](const search::Played& played) {
+    file.add(played.outcome);
+    watcher.count(played.outcome);
+  };
+  campaign.on_played = [&](const search::Played& played) { watcher.played(played); };
   JunitFile junit(options.junit);
   campaign.on_tick = [&](uint64_t played, int64_t elapsed_ms) {
     watcher.tick(played, elapsed_ms);
@@ -377,7 +381,7 @@ Exit check(const CheckOptions& options, const Console& console) {
   warn_of_memory(job->scenario,
                  std::min<uint64_t>(job->jobs, job->results.seeds.count().value_or(job->jobs)),
                  /*keeps_events=*/false, console);
-  const InterruptGuard guard;
+  std::optional<InterruptGuard> guard(std::in_place);
   if (options.resume.empty()) keep_unfinished(options, console);
   search::ResultsFile file(job->results_file, job->results);
   const search::CampaignEnd end = play_all(options, *job, file, console);
@@ -385,6 +389,9 @@ Exit check(const CheckOptions& options, const Console& console) {
   if (was_interrupted && job->results_file.empty())
     job->results_file =
         new_name("faultline-check-" + search::file_name_part(job->scenario.name), ".jsonl");
+  if (!file.error().empty())
+    console.complain(fmt::format("faultline: stopping, because {} cannot be written: {}\n",
+                                 job->results_file, file.error()));
   const bool is_saved = save_all(options, *job, console);
   const search::Summary summary = search::summarise(job->results);
   if (options.fingerprints || options.json) {
@@ -394,16 +401,20 @@ Exit check(const CheckOptions& options, const Console& console) {
     console.print(campaign_text(job->scenario, job->results, summary, console, options.verbose));
     if (!options.since.empty()) console.print(reached_text(*then, job->results));
   }
-  if (!was_interrupted) show_crashes(*job, summary, console);
+  if (was_interrupted || !file.error().empty()) {
+    console.complain(
+        fmt::format("interrupted after {} seeds; to continue: faultline check --resume {}{}{}\n",
+                    end.played, shell_quoted(job->results_file),
+                    limit_text(options, job->results.seeds), apps_again(console)));
+    return was_interrupted && is_saved ? Exit::kInterrupted : Exit::kNoInput;
+  }
+  // The rest repeats runs, which --resume can do as well. So a signal may end the program at once.
+  std::fflush(nullptr);
+  guard.reset();
+  show_crashes(*job, summary, console);
   if (job->scenario.faults.episodes == 0) record_failures(options, *job, summary, console);
-  if (!was_interrupted && !save_findings(options, *job, console)) return Exit::kNoInput;
-  if (!is_saved) return Exit::kNoInput;
-  if (!was_interrupted) return campaign_exit(job->scenario, summary);
-  console.complain(
-      fmt::format("interrupted after {} seeds; to continue: faultline check --resume {}{}{}\n",
-                  end.played, shell_quoted(job->results_file),
-                  limit_text(options, job->results.seeds), apps_again(console)));
-  return Exit::kInterrupted;
+  if (!save_findings(options, *job, console) || !is_saved) return Exit::kNoInput;
+  return campaign_exit(job->scenario, summary);
 }
 
 }  // namespace faultline::cli

@@ -54,10 +54,8 @@ class GoingOn {
   bool run() {
     const uint64_t before = findings_.runs;
     bool is_saved = shrink_bugs() && save_findings();
-    while (is_saved && !is_over()) {
-      play_round(findings_.runs - before);
-      is_saved = shrink_bugs() && save_findings();
-    }
+    while (is_saved && !is_stopped() && (!plan_.time_ms || elapsed_ms() < *plan_.time_ms))
+      is_saved = play_round(findings_.runs - before) && shrink_bugs();
     line_.clear();
     return is_saved;
   }
@@ -70,12 +68,13 @@ class GoingOn {
     return std::chrono::duration_cast<std::chrono::milliseconds>(elapsed).count();
   }
 
-  bool is_over() const {
-    return InterruptGuard::was_interrupted() || (plan_.time_ms && elapsed_ms() >= *plan_.time_ms) ||
+  bool is_stopped() const {
+    return InterruptGuard::was_interrupted() ||
            (plan_.bugs_max > 0 && findings_.bugs.size() >= plan_.bugs_max);
   }
 
-  void play_round(uint64_t played_before) {
+  // Returns false if the findings cannot be saved.
+  bool play_round(uint64_t played_before) {
     const uint64_t first = findings_.runs + 1;
     std::vector<Scenario> inputs;
     for (uint64_t run = first; run < first + kRound; ++run) {
@@ -92,15 +91,26 @@ class GoingOn {
     search::Results round;
     round.seeds = {.first = first, .last = first + kRound - 1};
     search::CampaignOptions options{.jobs = plan_.jobs};
-    options.is_interrupted = [this] { return is_over(); };
+    if (plan_.time_ms) options.time_ms = *plan_.time_ms - elapsed_ms();
+    bool is_saved = true;
+    uint64_t saved_runs = findings_.runs;
+    int64_t next_save_ms = 0;
+    options.is_interrupted = [&] { return is_stopped() || !is_saved; };
     options.on_played = [&](const search::Played& played) {
+      if (played.outcome.seed != findings_.runs + 1) return;  // the next start fills the gap first
       ++findings_.runs;
       learn(inputs[played.outcome.seed - first], played.outcome);
     };
     options.on_tick = [&](uint64_t played, int64_t) {
       line_.show([&](int64_t) { return progress(played_before + played); });
+      const int64_t now_ms = elapsed_ms();
+      if (saved_runs == findings_.runs || now_ms < next_save_ms) return;
+      saved_runs = findings_.runs;
+      is_saved = save_findings();
+      next_save_ms = now_ms + 20 * (elapsed_ms() - now_ms);  // at most a twentieth of the time
     };
     search::run_campaign(round, play, options);
+    return is_saved && save_findings();
   }
 
   std::string progress(uint64_t played) const {
@@ -178,7 +188,7 @@ class GoingOn {
                       std::min(plan_.jobs, static_cast<size_t>(larges)));
     bool is_written = true;
     for (size_t next = 0; pool.busy() > 0 || next < findings_.bugs.size();) {
-      if (InterruptGuard::was_interrupted()) return true;  // the next start shrinks them first
+      if (InterruptGuard::was_interrupted()) break;  // the next start shrinks the others first
       for (; next < findings_.bugs.size() && pool.has_idle(); ++next)
         if (is_large(findings_.bugs[next])) pool.give(next);
       for (const search::Played& done : pool.wait(250)) {
@@ -188,7 +198,7 @@ class GoingOn {
       }
       line_.show([&](int64_t) { return fmt::format("shrinking {} bugs", larges); });
     }
-    return is_written;
+    return is_written && save_findings();
   }
 
   search::Played shrink_one(uint64_t number) const {

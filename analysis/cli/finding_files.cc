@@ -8,7 +8,6 @@
 
 #include "analysis/cli/applications.h"
 #include "analysis/cli/file_bytes.h"
-#include "analysis/cli/interrupt.h"
 #include "analysis/search/findings.h"
 #include "analysis/search/short_finding.h"
 #include "analysis/support/output/shell_text.h"
@@ -38,10 +37,8 @@ bool write_findings(const scenarios::Scenario& scenario, const search::Results& 
       if (!can_save(path, Content::kScenario, console)) return false;
       console.complain(
           fmt::format("shortening the finding of seed {}, episode {}\n", seed, finding->episode));
-      const auto made = search::shorten(scenario, seed, *finding,
-                                        [] { return !InterruptGuard::was_interrupted(); });
-      if (!made) return true;
-      if (!save(path, Content::kScenario, scenarios::to_json(*made), console)) return false;
+      const scenarios::Scenario made = search::shorten(scenario, seed, *finding);
+      if (!save(path, Content::kScenario, scenarios::to_json(made), console)) return false;
     }
     if (prints)
       console.print(

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The `faultline` program.
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
@@ -29,6 +30,7 @@ void on_terminate() {
 
 int main(int argc, char** argv) {
   std::set_terminate(on_terminate);
+  std::signal(SIGXFSZ, SIG_IGN);  // a write beyond `ulimit -f` then fails, and is reported
   const std::vector<std::string> arguments(argv + 1, argv + argc);
   return static_cast<int>(run_command_line(arguments, Console::of_process()));
 }

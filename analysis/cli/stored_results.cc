@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/stored_results.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "analysis/cli/file_bytes.h"
+#include "analysis/support/output/shell_text.h"
 #include "broker/base/version.h"
 #include "scenarios/harness/schema/parse.h"
 
@@ -36,6 +39,29 @@ void warn_of_other_build(const std::string& path, const std::string& build,
       "faultline: warning: {} has results of another build; their seeds may run differently now\n"
       "    results of  {}\n    this is     {}\n",
       path, build, this_build()));
+}
+
+void warn_of_other_program(const std::string& path, const search::Results& results,
+                           const scenarios::Scenario& scenario, const Console& console) {
+  for (const std::string& app : console.applications.apps)
+    if (std::ranges::none_of(scenario.clients, [&](const scenarios::Client& client) {
+          return app == client.id + "=" + client.command;
+        }))
+      console.complain(fmt::format(
+          "faultline: warning: --app {} has changed; {} continues with its own command\n",
+          shell_quoted(app), path));
+  constexpr size_t kShown = 5;
+  const std::vector<std::string> changed = search::changed_files(results.program_files);
+  if (changed.empty()) return;
+  std::string text = fmt::format(
+      "faultline: warning: the program has changed since the results in {}; their seeds are not "
+      "run "
+      "again\n",
+      path);
+  for (size_t i = 0; i < std::min(kShown, changed.size()); ++i)
+    text += fmt::format("    changed     {}\n", changed[i]);
+  if (changed.size() > kShown) text += fmt::format("    and {} more\n", changed.size() - kShown);
+  console.complain(text);
 }
 
 }  // namespace faultline::cli

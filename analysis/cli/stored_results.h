@@ -20,5 +20,8 @@ std::expected<search::Results, Exit> load_results(const std::string& path, const
 
 // Prints a warning unless `build` is this one.
 void warn_of_other_build(const std::string& path, const std::string& build, const Console& console);
+// Warns if the commands of --app, or files that these programs have read, have changed since.
+void warn_of_other_program(const std::string& path, const search::Results& results,
+                           const scenarios::Scenario& scenario, const Console& console);
 
 }  // namespace faultline::cli

@@ -16,14 +16,15 @@ struct CampaignOptions {
   std::optional<int64_t> time_ms;  // start no seed after this time
   uint64_t failures_max = 0;       // stop after this many; 0: never
   int64_t hang_ms = 600'000;       // real time allowed for one seed
-  // Called often. Once it returns true, no more seeds are started, e.g. because the user
-  // interrupts.
+  // Called often. Once it returns true, the campaign ends, and abandons the seeds that are running.
   std::function<bool()> is_interrupted;
-  // Called with each outcome that is filed, in the order of the seeds.
+  // Called with each outcome as soon as it is in the results.
+  std::function<void(const Played&)> on_arrived;
+  // Called with each outcome in the order of the seeds. An interruption can leave gaps.
   std::function<void(const Played&)> on_played;
-  // Called a few times per second, with the number of outcomes filed by this campaign so far and
+  // Called a few times per second, with the number of outcomes of this campaign so far and
   // the time that it has taken.
-  std::function<void(uint64_t filed, int64_t elapsed_ms)> on_tick;
+  std::function<void(uint64_t played, int64_t elapsed_ms)> on_tick;
 };
 
 struct CampaignEnd {

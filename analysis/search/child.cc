@@ -2,19 +2,30 @@
 #include "analysis/search/child.h"
 
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 namespace faultline::search {
 
+int fork_bound_child() {
+  std::fflush(nullptr);  // otherwise the child would write the buffered output again
+  const pid_t parent = ::getpid();
+  const pid_t child = ::fork();
+  if (child != 0) return child;
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (::getppid() != parent) std::_Exit(1);  // it has ended already
+  return 0;
+}
+
 std::string text_from_child(const std::function<void(const Send& send)>& work) {
   int ends[2] = {-1, -1};
   if (::pipe(ends) != 0) return {};
-  std::fflush(nullptr);  // otherwise the child would write the buffered output again
-  const pid_t child = ::fork();
+  const pid_t child = fork_bound_child();
   if (child == 0) {
     ::close(ends[0]);
     work([&](const std::string& text) {

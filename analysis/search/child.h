@@ -7,6 +7,9 @@
 
 namespace faultline::search {
 
+// Like fork(), but the child is killed when the calling thread ends, in whatever way.
+int fork_bound_child();
+
 using Send = std::function<void(const std::string&)>;
 
 // Calls `work` in a child process. Returns everything that it has sent, even if the child crashed

@@ -58,8 +58,8 @@ std::string to_text(const Findings& findings) {
 
 Result<Findings> findings_from_text(std::string_view text) {
   try {
-    const Ordered json = Ordered::parse(text);
-    if (json.value("format", "") != kFindingsFormat)
+    const Ordered json = Ordered::parse(text, nullptr, /*allow_exceptions=*/false);
+    if (!json.is_object() || json.value("format", "") != kFindingsFormat)
       return fail(ErrorCode::kCorrupt, "not a campaign file");
     Findings findings{.scenario = json.at("scenario").get<std::string>(),
                       .build = json.at("build").get<std::string>(),

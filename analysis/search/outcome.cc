@@ -96,7 +96,11 @@ std::string to_json(const Outcome& outcome) {
 
 Result<Outcome> outcome_from_json(std::string_view line) {
   try {
-    return read(Json::parse(line));
+    // The portable wheel cannot catch, and a killed campaign may leave half a line.
+    const Json json = Json::parse(line, nullptr, /*allow_exceptions=*/false);
+    if (!json.is_object())
+      return fail(ErrorCode::kCorrupt, "not the outcome of a run: expected a JSON object");
+    return read(json);
   } catch (const Json::exception& error) {
     return fail(ErrorCode::kCorrupt, std::string("not the outcome of a run: ") + error.what());
   }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "analysis/search/figures.h"
+#include "analysis/search/program_files.h"
 #include "analysis/support/output/outcome_text.h"
 #include "broker/base/result.h"
 #include "scenarios/harness/run/simulation.h"
@@ -83,6 +84,7 @@ struct PlayOptions {
 struct Played {
   Outcome outcome;
   std::string report;  // the run as `faultline run --json` prints it
+  ProgramFiles program_files{};
 };
 
 // Runs one seed in this process.

@@ -144,8 +144,11 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   CoverageObserver coverage;
   scenarios::RunOptions run_options{.seed = seed};
   if (options.coverage) run_options.observer = &coverage;
+  ProgramFilesObserver read(scenario.cluster.nodes().size(), run_options.observer);
+  if (scenario.host != nullptr) run_options.observer = &read;
   scenarios::RunResult result = scenarios::run_scenario(scenario, run_options);
   Played played;
+  played.program_files = read.files();
   Outcome& outcome = played.outcome;
   outcome.seed = seed;
   outcome.verdict = result.report.verdict;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Protocol: a child reads seeds of 8 bytes. It answers with two lengths of 4 bytes each, then an
-// outcome and a report.
+// Protocol: a child reads seeds of 8 bytes. It answers with three lengths of 4 bytes each, then an
+// outcome, a report and the files of programs.
 #include "analysis/search/pool.h"
 
 #include <algorithm>
@@ -13,16 +13,19 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 #include <sys/poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "analysis/search/child.h"
 #include "broker/base/assert.h"
 
 namespace faultline::search {
 namespace {
 
-constexpr size_t kHeadBytes = 8;
+constexpr size_t kHeadBytes = 12;
+constexpr int kCleaningMs = 500;
 
 int64_t now_ms() {
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
@@ -95,10 +98,8 @@ Pool::Pool(Player play, size_t jobs, int64_t hang_ms) : play_(std::move(play)), 
 }
 
 Pool::~Pool() {
-  for (const auto& worker : workers_) {
-    if (worker->is_busy) ::kill(worker->process, SIGKILL);
-    stop(*worker);
-  }
+  for (const auto& worker : workers_) ::kill(worker->process, SIGKILL);
+  for (const auto& worker : workers_) stop(*worker);
 }
 
 void Pool::start(Worker& worker) {
@@ -107,8 +108,7 @@ void Pool::start(Worker& worker) {
   const bool has_pipes = ::pipe(commands) == 0 && ::pipe(answers) == 0;
   ASSERT(has_pipes);
   worker.words = std::tmpfile();
-  std::fflush(nullptr);  // otherwise the child would write the buffered output again
-  worker.process = ::fork();
+  worker.process = fork_bound_child();
   ASSERT_OP(worker.process, >=, 0);
   if (worker.process == 0) {
     // Close the ends of the parent and of other children. An open write end would keep a child from
@@ -130,6 +130,9 @@ void Pool::start(Worker& worker) {
 
 void Pool::stop(Worker& worker) {
   ::close(worker.commands);
+  // The process that deletes the child's temporary folder holds this pipe until it has finished.
+  pollfd closed{worker.answers, 0, 0};
+  ::poll(&closed, 1, kCleaningMs);
   ::close(worker.answers);
   worker.commands = worker.answers = -1;
   int status = 0;
@@ -147,11 +150,15 @@ void Pool::serve(int commands, int answers) {
     try {
       const Played played = play_(seed);
       const std::string outcome = to_json(played.outcome);
-      const uint32_t sizes[2] = {static_cast<uint32_t>(outcome.size()),
-                                 static_cast<uint32_t>(played.report.size())};
+      const std::string files = nlohmann::json(played.program_files)
+                                    .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+      const uint32_t sizes[3] = {static_cast<uint32_t>(outcome.size()),
+                                 static_cast<uint32_t>(played.report.size()),
+                                 static_cast<uint32_t>(files.size())};
       std::string message(reinterpret_cast<const char*>(sizes), kHeadBytes);
       message += outcome;
       message += played.report;
+      message += files;
       if (!write_all(answers, message.data(), message.size())) break;
     } catch (const std::exception& error) {
       fmt::print(stderr, "exception: {}\n", error.what());
@@ -185,15 +192,17 @@ void Pool::give(uint64_t seed) {
 
 std::unique_ptr<Played> Pool::receive(Worker& worker) {
   if (worker.received.size() < kHeadBytes) return nullptr;
-  uint32_t sizes[2] = {0, 0};
+  uint32_t sizes[3] = {};
   std::memcpy(sizes, worker.received.data(), kHeadBytes);
-  if (worker.received.size() < kHeadBytes + sizes[0] + sizes[1]) return nullptr;
+  if (worker.received.size() < kHeadBytes + sizes[0] + sizes[1] + sizes[2]) return nullptr;
   auto played = std::make_unique<Played>();
   Result<Outcome> outcome =
       outcome_from_json(std::string_view(worker.received).substr(kHeadBytes, sizes[0]));
   ASSERT(outcome.has_value());  // written by to_json()
   played->outcome = std::move(*outcome);
   played->report = worker.received.substr(kHeadBytes + sizes[0], sizes[1]);
+  nlohmann::json::parse(worker.received.substr(kHeadBytes + sizes[0] + sizes[1]))
+      .get_to(played->program_files);
   worker.received.clear();
   worker.is_busy = false;
   return played;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Pool: child processes that each run one seed at a time. If a child dies, only its seed is
 // affected: the outcome says how the child died, and a new child replaces it. Children ignore
-// Ctrl-C, SIGTERM and SIGHUP, which often reach the whole group; they end with the pool.
+// Ctrl-C, SIGTERM and SIGHUP, which often reach the whole group; they end with the pool, or with
+// its process.
 #pragma once
 
 #include <functional>

@@ -31,6 +31,7 @@ Results read_head(const Json& json) {
   results.file = json.value("file", "");
   results.sets = json.value("sets", std::vector<std::string>{});
   results.options = json.value("options", std::vector<std::string>{});
+  results.program_files = json.value("program_files", ProgramFiles{});
   results.build = json.value("build", "");
   results.symptom = json.value("symptom", "");
   results.seeds.first = json.at("first").get<uint64_t>();
@@ -109,6 +110,7 @@ std::string to_text(const Results& results) {
   head["build"] = results.build;
   if (!results.options.empty()) head["options"] = results.options;
   if (!results.symptom.empty()) head["symptom"] = results.symptom;
+  if (!results.program_files.empty()) head["program_files"] = results.program_files;
   head["first"] = results.seeds.first;
   if (results.seeds.last) head["last"] = *results.seeds.last;
   head["shard"] = results.seeds.shard;
@@ -136,8 +138,8 @@ Result<Results> results_from_text(std::string_view text) {
       continue;
     }
     try {
-      const Json head = Json::parse(line);
-      if (head.value("format", "") != kFormat)
+      const Json head = Json::parse(line, nullptr, /*allow_exceptions=*/false);
+      if (!head.is_object() || head.value("format", "") != kFormat)
         return fail(ErrorCode::kCorrupt, "not a result file of faultline check");
       results = read_head(head);
     } catch (const Json::exception&) {
@@ -161,6 +163,7 @@ Result<> merge_into(Results& all, const Results& more) {
                 fmt::format("the results are for different symptoms, \"{}\" and \"{}\"",
                             all.symptom, more.symptom));
   add_builds(all, more.build);
+  all.program_files.insert(more.program_files.begin(), more.program_files.end());
   for (const auto& [seed, outcome] : more.outcomes) {
     const auto [place, is_new] = all.outcomes.emplace(seed, outcome);
     if (is_new || place->second.same_run(outcome)) continue;

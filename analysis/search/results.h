@@ -42,6 +42,7 @@ struct Results {
   std::string symptom;  // only runs that show it fail; empty: unexpected runs do
   SeedPlan seeds;
   std::map<uint64_t, Outcome> outcomes;  // by seed
+  ProgramFiles program_files{};          // as they were when a seed first read them
 };
 
 // Adds those of `builds` to `results.build` that it does not name yet.

@@ -1,23 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/search/results_file.h"
 
+#include <cerrno>
+#include <cstring>
+#include <utility>
+
 #include "analysis/support/output/whole_file.h"
 
 namespace faultline::search {
 
-ResultsFile::ResultsFile(const std::string& path, const Results& results) {
-  if (path.empty() || !is_rewritable(path) || !write_file(path, to_text(results))) return;
-  file_.reset(std::fopen(path.c_str(), "ab"));
+ResultsFile::ResultsFile(std::string path, const Results& results)
+    : path_(std::move(path)), results_(results) {
+  if (!path_.empty() && is_rewritable(path_)) rewrite();
+}
+
+void ResultsFile::rewrite() {
+  program_files_ = results_.program_files.size();
+  const Result<> written = write_file(path_, to_text(results_));
+  file_.reset(written ? std::fopen(path_.c_str(), "ab") : nullptr);
+  if (!file_) error_ = written ? std::strerror(errno) : written.error().detail;
 }
 
 void ResultsFile::add(const Outcome& outcome) {
   if (!file_) return;
+  if (results_.program_files.size() != program_files_) return rewrite();
   const std::string line = to_json(outcome) + "\n";
-  const bool is_written = std::fwrite(line.data(), 1, line.size(), file_.get()) == line.size() &&
-                          std::fflush(file_.get()) == 0;
-  // After an error, writes nothing more: half a line in the middle would spoil the file. The end of
-  // the campaign writes the whole file again, and reports the error.
-  if (!is_written) file_.reset();
+  if (std::fwrite(line.data(), 1, line.size(), file_.get()) == line.size() &&
+      std::fflush(file_.get()) == 0)
+    return;
+  error_ = std::strerror(errno);
+  file_.reset();
 }
 
 }  // namespace faultline::search

@@ -10,9 +10,8 @@
 
 namespace faultline::search {
 
-std::optional<scenarios::Scenario> shorten(const scenarios::Scenario& scenario, uint64_t seed,
-                                           const EpisodeFinding& finding,
-                                           const std::function<bool()>& goes_on) {
+scenarios::Scenario shorten(const scenarios::Scenario& scenario, uint64_t seed,
+                            const EpisodeFinding& finding) {
   scenarios::Scenario whole = scenario;
   whole.seed = seed;
   whole.notes =
@@ -21,8 +20,6 @@ std::optional<scenarios::Scenario> shorten(const scenarios::Scenario& scenario, 
   whole.expect.verdict = scenarios::Verdict::kViolated;
   whole.expect.violated = check::property(shrink::property_of(finding.signature)).word;
   const scenarios::Scenario concrete = scenarios::make_concrete(whole, seed);
-  const scenarios::RunOptions options{.seed = seed,
-                                      .goes_on = [&](const auto&) { return goes_on(); }};
   const int64_t last = std::max<int64_t>(1, finding.episode);
   int64_t first = INT64_MAX;
   for (int64_t count = 1; first > 1; count *= 3) {
@@ -31,8 +28,7 @@ std::optional<scenarios::Scenario> shorten(const scenarios::Scenario& scenario, 
     std::erase_if(part.faults.timeline,
                   [&](const auto& each) { return each.episode < first || each.episode > last; });
     for (scenarios::Fault& each : part.faults.timeline) each.episode -= first - 1;
-    const scenarios::RunResult result = scenarios::run_scenario(part, options);
-    if (!goes_on()) return std::nullopt;
+    const scenarios::RunResult result = scenarios::run_scenario(part, {.seed = seed});
     if (std::ranges::count(shrink::signatures_of(result.report), finding.signature) > 0)
       return part;
   }

@@ -39,7 +39,8 @@ class ResultsFileTest : public testing::Test {
 };
 
 TEST_F(ResultsFileTest, has_each_outcome_at_once) {
-  ResultsFile file(path_, begun(5));
+  const Results results = begun(5);
+  ResultsFile file(path_, results);
   EXPECT_EQ(outcomes(), 0u);
   for (uint64_t seed = 1; seed <= 3; ++seed) {
     file.add(outcome_of(seed));
