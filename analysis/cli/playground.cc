@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `faultline playground`: writes a page that runs the cluster itself.
+#include <cstdlib>
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -50,8 +51,10 @@ std::expected<playground::PageOpening, Exit> opening_of(const PlaygroundOptions&
 // The module has a build preset of its own, which few people need. So it is a separate file.
 std::string module_beside_program(std::string_view name) {
   std::error_code unknown;
+  const char* const portable = std::getenv("FAULTLINE_WASM_FOLDER");  // set by the Python module
   const std::filesystem::path folder =
-      std::filesystem::read_symlink("/proc/self/exe", unknown).parent_path();
+      portable != nullptr ? portable
+                          : std::filesystem::read_symlink("/proc/self/exe", unknown).parent_path();
   const std::string file = std::string(name) + ".wasm.gz";
   const std::filesystem::path built = folder / file;
   const std::filesystem::path installed = folder.parent_path() / "share" / "faultline" / file;

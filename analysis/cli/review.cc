@@ -60,11 +60,14 @@ class DeploymentFiles {
       const std::string name = each->path().filename().string();
       const std::string end = each->path().extension().string();
       if (std::ranges::count(kGenerated, name) > 0) each.disable_recursion_pending();
-      std::error_code vanished;
-      if (!each->is_regular_file(vanished) ||
-          (std::ranges::count(kEnds, end) == 0 && !name.starts_with(".env")))
+      if (std::ranges::count(kEnds, end) == 0 && !name.starts_with(".env")) continue;
+      std::error_code unread;
+      if (!each->is_regular_file(unread)) {
+        if (unread && unread != std::errc::no_such_file_or_directory && !end.empty())
+          errors.push_back(fmt::format("{}: {}", each->path().string(), unread.message()));
         continue;
-      if (fs::file_size(each->path(), vanished) <= kBytesMax || end.starts_with(".y"))
+      }
+      if (fs::file_size(each->path(), unread) <= kBytesMax || end.starts_with(".y"))
         add(each->path(), false);  // larger files are data
     }
     if (error) errors.push_back(fmt::format("{}: {}", folder.string(), error.message()));

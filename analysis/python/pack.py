@@ -36,7 +36,7 @@ def pack_for_all(native: pathlib.Path, programs: pathlib.Path, out: pathlib.Path
     """Returns a copy of the wheel with WebAssembly in place of the native programs. It needs the package `wasmtime`."""
     name = native.name.split("-py3-")[0]
     info = f"{name}.dist-info"
-    files = {"faultline/" + MODULE: (programs / MODULE).read_bytes()}
+    files = {"faultline/" + file: (programs / file).read_bytes() for file in (MODULE, "version.txt") if (programs / file).exists()}
     with zipfile.ZipFile(native) as packed:
         for file in packed.namelist():
             if file.startswith(("faultline/", f"{info}/licenses/")):

@@ -87,6 +87,9 @@ compile_module() {
   fetch_codecs
   compile wasm --target "${@/%/.wasm}"
   for name in "$@"; do gzip -9nc "build/wasm/bin/$name.wasm" >"${programs:-build/bin}/$name.wasm.gz"; done
+  # With this file, the portable wheel prints its version without compiling anything.
+  [[ " $* " != *" faultline "* ]] ||
+    sed -n 's/.*this_version() { return "\(.*\)"; }/\1/p' build/wasm/broker/base/version.cc >"${programs:-build/bin}/version.txt"
 }
 
 # Tests leave out what needs the module, and say so, where Debian's sources cannot be had.

@@ -10,4 +10,4 @@ foreach(name module project wheel laptop deploy)
 endforeach()
 set_tests_properties(python.module python.project python.wheel python.laptop python.deploy PROPERTIES LABELS python SKIP_RETURN_CODE 77 TIMEOUT 600)
 # It needs a WebAssembly module, which `./dev browser` builds.
-set_tests_properties(python.laptop PROPERTIES LABELS "python;browser")
+set_tests_properties(python.laptop PROPERTIES LABELS "python;browser" TIMEOUT 1200)

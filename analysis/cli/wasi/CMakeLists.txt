@@ -22,11 +22,15 @@ faultline_library(
 
 # topic_pattern.cc overrides the weak functions of no_patterns.cc, which is in faultline_groups_core.
 faultline_executable(
-  faultline.wasm SRCS main.cc posix.cc ../../../broker/groups/core/consumer/topic_pattern.cc DEPS faultline_wasi
+  faultline.wasm SRCS links.cc main.cc posix.cc ../../../broker/groups/core/consumer/topic_pattern.cc DEPS faultline_wasi
   PRIVATE_LIBS re2)
 faultline_substitute_posix(faultline.wasm)
+# CLI11 reads every fraction as a long double.
 target_link_libraries(
-  faultline.wasm PRIVATE wasi-emulated-signal wasi-emulated-getpid wasi-emulated-mman wasi-emulated-process-clocks)
+  faultline.wasm PRIVATE c-printscan-long-double wasi-emulated-signal wasi-emulated-getpid wasi-emulated-mman wasi-emulated-process-clocks)
 # As in analysis/web/playground: an overflow of the stack traps instead of overwriting data. Clang would run the optimizer of
 # Binaryen for minutes if it is installed, unless the link is not optimized.
 target_link_options(faultline.wasm PRIVATE -O0 -Wl,-z,stack-size=8388608,--stack-first,--gc-sections,--strip-all)
+foreach(call open filestat_get create_directory remove_directory unlink_file rename readlink)  # see links.cc
+  target_link_options(faultline.wasm PRIVATE -Wl,--wrap=__wasi_path_${call})
+endforeach()

@@ -12,7 +12,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from faultline.program import Applications, Scenario, Settings, app_options, call, lines_of, wasm_module
+from faultline.program import Applications, Scenario, Settings, app_options, call, lines_of
 
 if TYPE_CHECKING:
     import matplotlib.axes
@@ -169,8 +169,6 @@ def playground(scenario: Scenario, *, seed: int | None = None, set: Settings | N
     with tempfile.TemporaryDirectory(prefix="faultline-playground-") as folder:
         written = Path(folder) / "page.html"
         options = [] if seed is None else ["--seed", str(seed)]
-        if module := wasm_module():  # the native program finds it by itself
-            options += ["--module", str(module.with_name("playground.wasm.gz"))]
         call("playground", "--out", str(written), "--at", at, *options, scenario=scenario, sets=set)
         return Page(written.read_text(encoding="utf-8"), height)
 

@@ -10,12 +10,14 @@ import sys
 import tempfile
 import threading
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor, wait
 from functools import cache
 from pathlib import Path
 
 import wasmtime
 
-_TOOL_BUG = 70
+_TOOL_BUG, _INTERRUPTED = 70, 130
+_ROOT = 3  # the descriptor of the first folder of _roots()
 _UNTIL_INTERRUPTED = 1  # an epoch ends with Ctrl-C
 _DRIVE = re.compile(r"([A-Za-z]):[\\/]")
 
@@ -28,9 +30,17 @@ class Program:
         config.epoch_interruption = True
         self.engine = wasmtime.Engine(config)
         self.module = _compiled(self.engine, module)
-        self._linker = wasmtime.Linker(self.engine)
-        self._linker.define_wasi()
+        self._folder = module.parent
+        self._linker = self.new_linker()
         self._linker.define_unknown_imports_as_traps(self.module)  # only the broker calls them
+
+    def new_linker(self) -> wasmtime.Linker:
+        """Returns a linker with the imports for files."""
+        linker = wasmtime.Linker(self.engine)
+        linker.define_wasi()
+        number = wasmtime.ValType.i32
+        linker.define_func("files", "resolve", wasmtime.FuncType([number() for _ in range(6)], [number()]), _resolve, access_caller=True)
+        return linker
 
     def run(self, arguments: Sequence[str], wasi: wasmtime.WasiConfig) -> int:
         """Runs one command and returns its exit code. Raises KeyboardInterrupt on Ctrl-C."""
@@ -44,14 +54,14 @@ class Program:
                 worker.join(0.1)  # on Windows, Ctrl-C does not end a longer wait
         except KeyboardInterrupt:
             self.engine.increment_epoch()
-            worker.join()
+            worker.join(1)  # it does not notice while it waits for input
             raise
         return codes[0] if codes else _TOOL_BUG
 
     def _run(self, arguments: Sequence[str], wasi: wasmtime.WasiConfig) -> int:
         wasi.argv = ["faultline", *map(_inside, arguments)]
         variables = {name: os.environ[name] for name in ("NO_COLOR", "COLUMNS", "LANG", "LC_ALL") if name in os.environ}
-        wasi.env = [*variables.items(), ("PWD", _inside(os.getcwd()))]
+        wasi.env = [*variables.items(), ("PWD", _inside(os.getcwd())), ("FAULTLINE_WASM_FOLDER", _inside(str(self._folder)))]
         for root, name in _roots():
             wasi.preopen_dir(root, name)
         with wasmtime.Store(self.engine) as store:
@@ -64,6 +74,8 @@ class Program:
             except wasmtime.ExitTrap as end:
                 return end.code
             except (wasmtime.Trap, wasmtime.WasmtimeError) as error:
+                if isinstance(error, wasmtime.Trap) and error.trap_code == wasmtime.TrapCode.INTERRUPT:
+                    return _INTERRUPTED
                 print(f"faultline: a bug in this program: {error}", file=sys.stderr)
                 return _TOOL_BUG
         return 0
@@ -90,11 +102,47 @@ def main() -> int:
     from faultline.program import wasm_module
     module = wasm_module()
     assert module is not None
+    version = module.with_name("version.txt")
+    if sys.argv[1:] == ["--version"] and version.exists():
+        print("faultline", version.read_text(encoding="utf-8").strip())
+        return 0
     wasi = wasmtime.WasiConfig()
     wasi.inherit_stdin()
     wasi.inherit_stdout()
     wasi.inherit_stderr()
-    return program(module).run(sys.argv[1:], wasi)
+    try:
+        return program(module).run(sys.argv[1:], wasi)
+    except KeyboardInterrupt:
+        print("\nfaultline: interrupted", file=sys.stderr, flush=True)
+        os._exit(_INTERRUPTED)  # Python would wait for the compiler's thread
+
+
+def _resolve(caller: wasmtime.Caller, folder: int, at: int, size: int, follows_last: int, to: int, room: int) -> int:
+    """Implements resolve_links() of analysis/cli/wasi/links.cc."""
+    if folder != _ROOT or sys.platform == "win32":
+        return 0
+    memory = caller["memory"]
+    assert isinstance(memory, wasmtime.Memory)
+    at, to = at % 2**32, to % 2**32
+    path = b"/" + bytes(memory.read(caller, at, at + size))
+    parent, name = os.path.split(path)
+    real = (os.path.realpath(path) if follows_last else os.path.join(os.path.realpath(parent), name)).lstrip(b"/")
+    if not 0 < len(real) <= room:
+        return 0
+    memory.write(caller, real, to)
+    return len(real)
+
+
+def _compile_with_progress(engine: wasmtime.Engine, code: bytes) -> wasmtime.Module:
+    """The engine reports no progress, so a dot stands for two seconds."""
+    print("Preparing Faultline for this processor: up to a minute, once ", end="", file=sys.stderr, flush=True)
+    threads = ThreadPoolExecutor(1)
+    compiling = threads.submit(wasmtime.Module, engine, code)
+    threads.shutdown(wait=False)
+    while not wait([compiling], timeout=2).done:
+        print(".", end="", file=sys.stderr, flush=True)
+    print(file=sys.stderr, flush=True)
+    return compiling.result()
 
 
 def _compiled(engine: wasmtime.Engine, module: Path) -> wasmtime.Module:
@@ -106,9 +154,7 @@ def _compiled(engine: wasmtime.Engine, module: Path) -> wasmtime.Module:
         return wasmtime.Module.deserialize_file(engine, str(folder / name))
     except wasmtime.WasmtimeError:
         pass  # there is none, or it was compiled for another processor
-    if sys.stderr.isatty() or "ipykernel" in sys.modules:
-        print("Preparing Faultline for this processor: up to a minute, once ...", file=sys.stderr, flush=True)
-    compiled = wasmtime.Module(engine, gzip.decompress(packed))
+    compiled = _compile_with_progress(engine, gzip.decompress(packed))
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         with tempfile.NamedTemporaryFile(dir=folder, delete=False) as file:

@@ -141,8 +141,7 @@ class Serving:
         wasi.argv = arguments
         wasi.preopen_dir(data, "/data")
         wasi.stderr_file = str(self.log)  # a callback might come while Python exits, which aborts the process
-        linker = wasmtime.Linker(compiled.engine)
-        linker.define_wasi()
+        linker = compiled.new_linker()
         for name, (parameters, results, function) in self.sockets.imports().items():
             linker.define_func("sockets", name, wasmtime.FuncType(parameters, results), function, access_caller=True)
         linker.define_unknown_imports_as_traps(compiled.module)  # only commands call them

@@ -7,34 +7,15 @@ import os
 import pathlib
 import shutil
 import subprocess
-import sys
 import sysconfig
-import venv
 
 import pytest
 
 _ROOT = pathlib.Path(__file__).resolve().parents[3]
-_PROGRAMS = pathlib.Path(os.environ["FAULTLINE"]).parent
-_MODULE = "faultline.wasm.gz"
 _INSTALL = "`./dev setup && pip install .`"
 _CASES = _ROOT / "tests/analysis/incident/cases"
 # One broker, three brokers, elections, groups, streams, and random failures.
 _SCENARIOS = ("first-light", "cluster-3", "controllers-apart", "exactly-once", "swarm", "cluster-swarm", "order-pipeline")
-
-
-@pytest.fixture(scope="module")
-def environment(tmp_path_factory: pytest.TempPathFactory) -> pathlib.Path:
-    if not (_PROGRAMS / _MODULE).exists():
-        pytest.skip(f"{_MODULE} was not built")
-    folder = tmp_path_factory.mktemp("laptop")
-    release = os.environ.get("FAULTLINE_RELEASE")  # ./dev release tests its own file
-    if not release:
-        subprocess.run([sys.executable, str(_ROOT / "analysis/python/pack.py"), str(_PROGRAMS), str(folder)], check=True)
-    wheel, = pathlib.Path(release or folder).glob("*-py3-none-any.whl")
-    venv.create(folder / "env")
-    subprocess.run([sys.executable, "-m", "pip", "--python", str(folder / "env/bin/python"), "install", "--quiet", str(wheel)],
-                   check=True)
-    return folder / "env"
 
 
 def inside(environment: pathlib.Path, *arguments: str, code: int = 0, **variables: str) -> str:
