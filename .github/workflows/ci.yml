@@ -7,7 +7,21 @@ on:
 permissions:
   contents: read
 jobs:
-  ci:
+  list:
+    runs-on: ubuntu-latest
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "stages=$(.ci/run --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+  stage:
+    needs: list
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(needs.list.outputs.stages) }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
@@ -17,9 +31,9 @@ jobs:
       GIT_CONFIG_COUNT: 1
       GIT_CONFIG_KEY_0: safe.directory
       GIT_CONFIG_VALUE_0: "*"
-      CI_MINUTES: 60  # without ccache, the default leaves no time for a turn
+      STAGE: ${{ matrix.stage }}
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0  # tests and lint need earlier commits
-      - run: .ci/run
+      - run: .ci/run "$STAGE"

@@ -94,6 +94,7 @@ run_installation() {
 # Wheel and pages name the commit before the release, from which they differ only in the version.
 run_release() {
   [[ -z $(git status --porcelain) ]] || die "commit your changes first: a release names the commit from which it was built"
+  .ci/run --passed || die "nothing was released"
   install "${wasm_packages[@]}" binaryen zopfli chromium firefox-esr
   install_commands node=nodejs
   local version

@@ -38,6 +38,7 @@ class Stages(Repository):
     def ci(self, stages, *arguments, **variables):
         """Returns the exit code, the stages that were started, and the output."""
         self.write(".ci/stages", stages + "\n")
+        self.write(".gitignore", ".cache\n")
         self.write("bin/ccache", "").chmod(0o755)  # so that nothing is installed
         script = shutil.copy(ROOT / ".ci/run", self.tree / ".ci")
         done = subprocess.run([script, *arguments], capture_output=True, text=True, check=False, timeout=60,
@@ -62,6 +63,48 @@ class Stages(Repository):
         self.assertEqual((0, {"fixed", "a", "b"}), (code, set(started)))
         self.assertRegex(output, "long +left out: no time")
         self.assertEqual(["fixed", "long", *started[1:]], self.ci(stages)[1])
+
+    def test_a_turn_whose_paths_have_changed_comes_first(self):
+        stages = "a 1 true\n  paths: one\nb 1 true\n  paths: other *.h"
+        for name, order in {"one/a.cc": "ab", "other/b.cc": "ba", "other/README.md": "ab", "any/b.h": "ba"}.items():
+            self.ci(stages, "a", "b")
+            self.write(name, "new")
+            self.assertEqual(list(order), self.ci(stages)[1], name)
+
+    def test_a_release_needs_its_stages_on_the_same_sources(self):
+        stages = "fixed always true\nneeded 1 exit ${CODE:-0}\n  paths: one\nother 1 true\nrelease: needed"
+        for stage, code in (("needed", 1), ("fixed", 0)):
+            self.ci(stages, stage)
+            self.assertEqual((code, []), self.ci(stages, "--passed")[:2])
+        self.assertRegex(self.ci(stages, "--passed")[2], "other +last passed: never")
+        for name, code in {"README.md": 0, "docs/a.svg": 0, "elsewhere/a.cc": 1}.items():
+            self.write(name, "new")
+            self.commit()
+            self.assertEqual(code, self.ci(stages, "--passed")[0], name)
+        self.ci(stages)
+        self.ci(stages, "needed", CODE="1")
+        self.assertEqual(1, self.ci(stages, "--passed")[0], "it has failed since")
+
+    def test_a_pass_with_uncommitted_changes_does_not_count_for_the_commit(self):
+        fix = self.write("fix.cc", "new")
+        self.ci("a always true")
+        fix.unlink()
+        self.assertEqual(1, self.ci("a always true", "--passed")[0])
+
+    def test_dev_refuses_a_release_before_it_changes_anything(self):
+        for folder in (".ci", "cmake/dev"):
+            shutil.copytree(ROOT / folder, self.tree / folder)
+        dev = shutil.copy(ROOT / "dev", self.tree)
+        self.commit()
+        done = subprocess.run([dev, "release"], capture_output=True, text=True, check=False,
+                              env={"PATH": os.environ["PATH"], "HOME": str(self.tree), "FAULTLINE_PACKAGES": "none"})
+        self.assertRegex(done.stderr, r"\.ci/run wheel .* pip sanitize determinism-wasm clients beside-kafka\n.*nothing was released\n$")
+
+    def test_each_turn_of_the_project_has_paths_that_exist(self):
+        stages = (ROOT / ".ci/stages").read_text(encoding="utf-8")
+        paths = dict(re.findall(r"(?m)^(\S+) +\d+ .*\n  paths: (.*)", stages))
+        self.assertEqual([*re.findall(r"(?m)^(\S+) +always", stages), *paths], self.ci(stages, "--list")[2].split())
+        self.assertEqual([], [path for path in set(" ".join(paths.values()).split()) if not git(ROOT, "ls-files", "--", path)])
 
     def test_an_unknown_stage_is_rejected(self):
         self.assertEqual((64, []), self.ci("a always true", "a", "b")[:2])
