@@ -123,7 +123,7 @@ lesson.check("once", answer)
 # - `"known"`: this record is already in the log, so just send the ack again
 # - `"refuse"`: a record before this one is missing
 #
-# We compare your function with a real broker.
+# We compare your function with a running broker.
 #
 # <details><summary>A hint</summary>
 #

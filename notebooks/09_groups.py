@@ -103,7 +103,7 @@ lesson.check("fate", answer)
 # - `order` is the offset of the order that has just arrived
 # - `last_dish` is the offset on the last finished dish, or `-1` if there is none yet
 #
-# Return `True` or `False`. We run your function with a real broker. In six runs, the first cook dies at a different
+# Return `True` or `False`. We run your function with a running broker. In six runs, the first cook dies at a different
 # order each time.
 #
 # <details><summary>A hint</summary>

@@ -25,7 +25,8 @@ namespace faultline::cli {
 namespace {
 
 constexpr const char* kVerbose = "Also print which rare paths in the broker the seeds reached";
-constexpr const char* kCodes = "Also print the codes of the checked properties, for --property";
+constexpr const char* kCodes =
+    "Also list all stalls, promises (with their codes, for --property) and exemptions";
 constexpr std::string_view kFooter = R"(
 Exit codes: 0 no promise was broken (held), although records may be lost, 1 one was broken
 (violated), 2 the run proves nothing (unknown), 3 a replay diverged, 64 bad usage or scenario,
@@ -38,7 +39,7 @@ Your own programs as clients (see docs/applications.md):
   --exit CLIENT=CODE          the exit code that this program must end with; it decides the verdict
   --allow-commands            permit the scenario to start the programs that it names
 
-Real brokers in simulated time (see docs/real-brokers.md):
+Apache Kafka in simulated time (see docs/real-brokers.md):
   --brokers SOFTWARE          kafka, a release such as kafka-4.1.0, or a command that starts a broker
 )";
 
@@ -293,7 +294,7 @@ void add_traces(CLI::App& app, Parsed& parsed) {
   report->add_option("-o,--out", parsed.report.out, "File to write [RUN.html]");
   report->add_flag("--playground", parsed.report.is_playable,
                    "Include the cluster in the page, so that you can continue the run from any "
-                   "moment (adds 1.6 MB)");
+                   "moment (adds 3 to 4 MB)");
 
   CLI::App* dump = app.add_subcommand("dump", "Print files of a Kafka log directory as text");
   dump->add_option("FILE", parsed.dump.files,
@@ -584,8 +585,7 @@ Exit run_verb(const CLI::App& app, const Parsed& parsed, const Console& console)
 Exit run_command_line(std::span<const std::string> arguments, const Console& process_console) {
   Console console = process_console;
   CLI::App app(
-      "What failures do to Kafka: real brokers and clients, simulated machines, same seed, same "
-      "run.",
+      "What failures do to Kafka: brokers and clients on simulated machines, same seed, same run.",
       "faultline");
   Parsed parsed;
   app.set_version_flag("--version", "faultline " + this_version());

@@ -35,10 +35,9 @@ struct Story {
   std::string_view about_scenario;
 };
 
-// The story is about the loss, so it leaves out the wait for the old session.
 std::string alone_text(bool flushes) {
   return fmt::format(R"({{
-  "version": 1, "name": "demo{0}", "rules": "kafka-4.4", "rules_on": ["restart_alone_at_once"],
+  "version": 1, "name": "demo{0}", "rules": "kafka-4.4",
   "cluster": {{ "brokers": ["b1"] }},
   "topics": {{ "orders": {{ "partitions": 1{1} }} }},
   "clients": [
@@ -74,7 +73,7 @@ std::string cluster_text(std::string_view acks) {
 Story story_of(const DemoOptions& options) {
   if (options.story == "cluster")
     return {
-        "Three real brokers, with each record on all of them. One broker is cut off from the "
+        "Three brokers, with each record on all of them. One broker is cut off from the "
         "others and dies.",
         {"With acks=all, an ack means that two brokers have the record (min.insync.replicas).",
          cluster_text("all")},
@@ -82,7 +81,7 @@ Story story_of(const DemoOptions& options) {
         "scenarios/cluster-3.json",
         "brokers die one after the other"};
   return {
-      "One real broker, one producer, one consumer, in virtual time. The power fails once.",
+      "One broker, one producer, one consumer, in virtual time. The power fails once.",
       {"With Kafka's defaults and one broker, acks=all means that the record is in the page cache.",
        alone_text(false)},
       {"With flush.messages=1, an ack comes after an fsync.", alone_text(true)},

@@ -31,7 +31,7 @@ constexpr Theme kThemes[] = {
     {"Ask about a cluster", "check compare layout import metrics calibrate"},
     {"Understand a run", "why report playground events replay diff"},
     {"Find and reproduce failures", "reproduce shrink branch merge museum model"},
-    {"Work with real brokers", "dump stream certificates"},
+    {"Work with brokers outside the simulator", "dump stream certificates"},
     {"Get help", "help completion"},
 };
 

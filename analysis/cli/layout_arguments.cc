@@ -189,7 +189,7 @@ void add_propose(CLI::App& layout, LayoutOptions& options) {
 void add_play(CLI::App& layout, LayoutOptions& options) {
   CLI::App* verb =
       add_verb(layout, options, "play",
-               "Simulate failures with the real broker code, and compare the results with the "
+               "Simulate failures with Faultline's broker, and compare the results with the "
                "score");
   PlayOptions& play = options.play;
   verb->add_option("--failures", play.failures,

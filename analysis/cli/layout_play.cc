@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `faultline layout play`: simulates failures of a layout with the real broker code.
+// `faultline layout play`: simulates failures of a layout with Faultline's broker.
 #include <fmt/format.h>
 
 #include "analysis/cli/files.h"

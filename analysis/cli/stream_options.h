@@ -20,8 +20,8 @@ struct StreamOptions {
   std::string data;            // folder for its state
   std::vector<std::string> sets;
 };
-// Runs `stream`, the one that the options name, against real brokers until the process is asked to
-// stop.
+// Runs `stream`, the one that the options name, against brokers on ports until the process is asked
+// to stop.
 Exit run_stream(const StreamOptions& options, const scenarios::Stream& stream,
                 const Console& console);
 Exit stream(const StreamOptions& options, const Console& console);

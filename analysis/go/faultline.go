@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package faultline starts real Kafka brokers for a test, and makes them fail.
+// Package faultline starts Kafka-compatible brokers for a test, and makes them fail.
 //
 //	brokers := faultline.Start(t, 3, "num.partitions=4")
 //	client, err := kgo.NewClient(kgo.SeedBrokers(brokers.Addresses...))

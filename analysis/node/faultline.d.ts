@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The types of faultline.js: real Kafka brokers for a test, which fail on demand.
+// The types of faultline.js: Kafka-compatible brokers for a test, which fail on demand.
 
 /** Starts brokers that replicate to each other, or a single one. They also end with this process. */
 export function start(options?: StartOptions): Promise<Cluster>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Starts real Kafka brokers for a test, and makes them fail:
+// Starts Kafka-compatible brokers for a test, and makes them fail:
 //
 //   const cluster = await start({ brokers: 3, config: { 'num.partitions': 4 } })
 //   const kafka = new Kafka({ brokers: cluster.addresses })

@@ -60,8 +60,9 @@ inline constexpr Property kProperties[] = {
      "operations of administrators are carried out and stay in effect.",
      "live-after-heal"},
     {"L2", "controllers that can talk have a leader",
-     "If most controllers work and can reach each other within a second, one of them leads after "
-     "at most half a minute and commits what it writes, even while something else is broken. "
+     "If most controllers work and can reach each other within a second, one of them leads within "
+     "a bound that follows from their settings, and commits what it writes, even while something "
+     "else is broken. "
      "The leader that it replaces resigns.",
      "elected-controller"},
     {"L3", "working replicas are used",

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The café of the first lesson: a topic on a real broker, with a real producer and consumer."""
+"""The café of the first lesson: a topic on a running broker, with a real producer and consumer."""
 from types import TracebackType
 from typing import Any, Self
 

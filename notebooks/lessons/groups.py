@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Cooks that consume orders: one at a time with a real broker, and as a consumer group in the simulator."""
+"""Cooks that consume orders: one at a time with a running broker, and as a consumer group in the simulator."""
 from collections.abc import Callable
 
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The exercises of lesson 1, the log and its offsets. Answers are tested with a real broker."""
+"""The exercises of lesson 1, the log and its offsets. Answers are tested with a running broker."""
 from contextlib import suppress
 from typing import Any
 
@@ -24,13 +24,13 @@ def ends(answer: Data) -> Judged:
         if said < 0:
             return wrong("Offsets begin at 0.")
         if said in here:
-            return wrong(f"We repeated this day on a real broker. Offset {said} is taken: it holds “{here[said]}”. The next "
+            return wrong(f"We repeated this day on a running broker. Offset {said} is taken: it holds “{here[said]}”. The next "
                          "order needs an offset of its own.")
         if said < written:
-            return wrong(f"We repeated this day on a real broker. Offset {said} belonged to an order that has been deleted "
+            return wrong(f"We repeated this day on a running broker. Offset {said} belonged to an order that has been deleted "
                          "since. Does the broker use a number again when its order is deleted?")
         if said > written:
-            return wrong(f"We repeated this day on a real broker. If the next order got offset {said}, there would be an order "
+            return wrong(f"We repeated this day on a running broker. If the next order got offset {said}, there would be an order "
                          f"at offset {said - 1} now. We looked: there is none, and this log has no gaps.")
         next_one = cafe.write("one more", partition=0)[0]
         return right(f"We wrote one more order, and it got offset {next_one.offset}. Reading and deleting do not change the end "
@@ -38,7 +38,7 @@ def ends(answer: Data) -> Judged:
 
 
 def _play_the_day(cafe: Cafe) -> int:
-    """Repeats the day of the notebook on a real broker. Returns the end of the log."""
+    """Repeats the day of the notebook on a running broker. Returns the end of the log."""
     cafe.write(*(f"morning {number}" for number in range(4)), partition=0)
     cafe.read()
     cafe.write(*(f"noon {number}" for number in range(3)), partition=0)

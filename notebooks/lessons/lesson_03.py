@@ -77,13 +77,13 @@ def decide(answer: Rule) -> Judged:
         if said[case] != deed:
             last, sequence = case
             had = "record 0" if last == 0 else f"records 0 to {last}"
-            return wrong(f"A real broker had written {had}. Then record {sequence} arrived. Your function returns "
+            return wrong(f"A running broker had written {had}. Then record {sequence} arrived. Your function returns "
                          f"{said[case]!r}. " + {
                 "write": "But this is exactly the next record, and it is not in the log yet.",
                 "known": "But this record is already in the log. Only its ack did not reach the producer.",
                 "refuse": f"But record {last + 1} has not arrived yet. If it comes later, the records are in the wrong order.",
             }[deed])
-    return right(f"Your function and the real broker agree in all {len(SEQUENCES)} cases.")
+    return right(f"Your function and the broker agree in all {len(SEQUENCES)} cases.")
 
 
 def _what_the_broker_does() -> dict[tuple[int, int], str]:

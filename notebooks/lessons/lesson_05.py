@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The exercises of lesson 5, when disks lie. Answers are tested in the simulator, and by damaging the files of a real broker."""
+"""The exercises of lesson 5, when disks lie. Answers are tested in the simulator, and by damaging the files of a running broker."""
 from itertools import product
 
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
@@ -67,7 +67,7 @@ def replace(answer: Data) -> Judged:
                            "plug. The content of the file was on the disk, but its name was not:")
     held = [fl.run({**_short_day(flush_messages=1), "seed": seed}) for seed in range(1, 11)]
     assert all(run.verdict == "held" for run in held)
-    return right(f"The real broker uses this order. We pulled its plug {len(held)} times, and each time it came back with "
+    return right(f"The broker uses this order. We pulled its plug {len(held)} times, and each time it came back with "
                  "everything that it had acknowledged.")
 
 
@@ -95,15 +95,15 @@ def keep(answer: Rule) -> Judged:
             damaged = " and ".join(f"number {place}" for place, is_damaged in enumerate(pattern) if is_damaged) or "none"
             hint = ("A damaged order cannot be read, and the orders after it would move to other offsets." if count > kept
                     else "These orders are not damaged, so why delete them?")
-            return wrong(f"We wrote {len(pattern)} orders to a real broker, killed it, damaged {damaged} in its file, and "
+            return wrong(f"We wrote {len(pattern)} orders to a running broker, killed it, damaged {damaged} in its file, and "
                          f"started it again. It kept {kept}. Your function returns {count}. {hint}")
     sample = (False, False, True, False)
-    return right("We also tried it with a real broker. There were four orders, number 2 was damaged, and the broker kept "
+    return right("We also tried it with a running broker. There were four orders, number 2 was damaged, and the broker kept "
                  f"{what_a_broker_keeps(sample)}.")
 
 
 def what_a_broker_keeps(damaged: tuple[bool, ...]) -> int:
-    """Writes one order per item to a real broker, and corrupts the damaged ones while it is down. Returns how many it keeps."""
+    """Writes one order per item to a running broker, and corrupts the damaged ones while it is down. Returns how many it keeps."""
     with fl.broker() as broker:
         producer = KafkaProducer(bootstrap_servers=broker.bootstrap_servers)
         for number in range(len(damaged)):

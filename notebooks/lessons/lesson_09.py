@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The exercises of lesson 9, consumer groups. Answers are tested with a real broker and in the simulator."""
+"""The exercises of lesson 9, consumer groups. Answers are tested with a running broker and in the simulator."""
 import faultline as fl
 from lessons.answers import Data, Rule, Unclear, mapping, whole_number
 from lessons.frame import Judged, Lesson, right, wrong
@@ -44,7 +44,7 @@ def fate(answer: Data) -> Judged:
         dishes = cook_orders(DIES_AT, commit_first)
         happened = {0: "lost", 1: "fine", 2: "twice"}[dishes.count(DIES_AT)]
         if said[program] != happened:
-            return wrong(f"“{program}”: we ran it with a real broker, and the first cook died at order {DIES_AT}. These orders "
+            return wrong(f"“{program}”: we ran it with a running broker, and the first cook died at order {DIES_AT}. These orders "
                          f"were cooked: {_listed(dishes)}. Where does the second cook start?")
     return right("A cook who commits first may lose an order. A cook who cooks first may cook it twice. These are called “at "
                  "most once” and “at least once”. Neither order of the two steps gives “exactly once”.")
@@ -59,7 +59,7 @@ def should_cook(answer: Rule) -> Judged:
             missing = [order for order in range(ORDERS) if order not in dishes]
             twice = [order for order in dishes if dishes.count(order) > 1]
             what = f"order {missing[0]} was never cooked" if missing else f"order {twice[0]} was cooked twice"
-            return wrong(f"We ran your function with a real broker, and the first cook died at order {dies_at}. In the end "
+            return wrong(f"We ran your function with a running broker, and the first cook died at order {dies_at}. In the end "
                          f"{what}. The dishes, in the order in which they were cooked: {_listed(dishes)}.")
     return right("We let the first cook die at each of the six orders, and each order was cooked exactly once. This works "
                  "because the dishes themselves record how far the work has come.")

@@ -75,7 +75,8 @@ def with_output(program: Path, page: str) -> str:
 
     assert STEP.search(page)
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "tests").symlink_to(ROOT / "tests")
+        for name in ("tests", "scenarios"):
+            Path(folder, name).symlink_to(ROOT / name)
         for name, text in re.findall(r"`([\w.]+)`:\n\n```yaml\n(.*?)```", page, re.DOTALL):
             Path(folder, name).write_text(text, encoding="utf-8")
         return STEP.sub(run_step, page)

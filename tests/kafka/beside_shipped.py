@@ -177,7 +177,8 @@ def differences(ours: Json, real: Json) -> list[str]:
 
 def cell(outcome: Json) -> str:
     damage = [kind if kind.startswith("broken") else f"{count} {kind}" for kind, count in outcome["damage"].items()]
-    stalls = [f"{what} {ms / 1000:.1f} s {cause}".strip() for what, (ms, cause) in outcome["stalls"].items() if ms >= 1000]
+    stalls = [f"{what} 8 s or more" if ms == STALL_MS and not cause else f"{what} {ms / 1000:.1f} s {cause}".strip()
+              for what, (ms, cause) in outcome["stalls"].items() if ms >= 1000]
     return ", ".join(damage + stalls + ["proves nothing"] * bool(outcome["unknown"])) or "nothing"
 
 
@@ -224,8 +225,14 @@ def judge(options: argparse.Namespace, case: Case, real: Json) -> list[str]:
 
 
 def table(rows: dict[str, list[str]]) -> str:
+    def agreeing(played: str) -> str:
+        results = [row[0] for row in rows.values() if row[1].startswith(played)]
+        return f"{results.count('agree')} of {len(results)}"
+
     counts = collections.Counter(row[0].split(":")[0] for row in rows.values())
-    return "\n".join([f"Of {len(rows)}: {', '.join(f'{count} {result}' for result, count in sorted(counts.items()))}.", "",
+    return "\n".join([f"Of {len(rows)}: {', '.join(f'{count} {result}' for result, count in sorted(counts.items()))}.",
+                      f"Of the whole runs, {agreeing('all')} agree; of the lighter ones, {agreeing('lighter')}; of the shortened ones, {agreeing('first')}.",
+                      f"In {sum(row[2:] == ['nothing'] * 2 for row in rows.values())} of those that agree, nothing happens with either broker.", "",
                       "| scenario | result | played | Faultline's broker | Apache Kafka |", "|---|---|---|---|---|",
                       *(f"| {' | '.join([name, *rows[name]])} |" for name in sorted(rows, key=lambda each: (rows[each][0][0], each)))])
 

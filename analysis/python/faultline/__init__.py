@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Simulated Kafka clusters as Python values, and a real broker for your own tests.
+"""Simulated Kafka clusters as Python values, and a Kafka-compatible broker for your own tests.
 
     import faultline as fl
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A real broker for your tests. It listens on a free port, and its data is deleted at the end."""
+"""A Kafka-compatible broker for your tests. It listens on a free port, and its data is deleted at the end."""
 import json
 import os
 import re

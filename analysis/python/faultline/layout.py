@@ -99,7 +99,7 @@ class Proposal:
 
 @dataclass(frozen=True)
 class PlayedFailure:
-    """A failure as the score predicts it, and as the real broker code handled it."""
+    """A failure as the score predicts it, and as Faultline's broker handled it."""
 
     down: tuple[int, ...]
     rack: str | None

@@ -267,7 +267,7 @@ void describe_client(Visitor& v, Client& client) {
   const bool has_span = client.type != ClientType::kScript;
   constexpr std::string_view kOthers = "clients other than scripts";
   v.duration({.name = "start",
-              .doc = "When the client starts, relative to the start of the run.",
+              .doc = "When the client starts, counted from when the cluster is ready.",
               .applies = has_span,
               .applies_to = kOthers},
              client.start, kTime);

@@ -247,7 +247,7 @@ void describe_planned(Visitor& v, Fault& fault) {
   v.choice({.name = "kind", .doc = "The kind of fault.", .required = true}, fault.kind,
            fault_kind_words(), /*selector=*/true);
   v.when({.name = "at",
-          .doc = "When the fault starts, relative to the start of the run.",
+          .doc = "When the fault starts, counted from when the cluster is ready.",
           .required = true},
          {.name = "between",
           .doc = "Earliest and latest start; the seed draws the time.",

@@ -202,7 +202,7 @@ constexpr Word kRules[] = {
 
 constexpr Word kRuleSets[] = {
     {"faultline", "All safety rules of Faultline, including those that Apache Kafka lacks."},
-    {"kafka-4.1", "The behaviour of Apache Kafka 4.1; verdicts are those of a real cluster."},
+    {"kafka-4.1", "Follows the known behaviour of Apache Kafka 4.1."},
     {"kafka-4.4", "The same for Apache Kafka 4.4."},
 };
 

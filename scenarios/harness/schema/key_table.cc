@@ -2,6 +2,7 @@
 // Prints the outline as a table.
 #include <fmt/format.h>
 
+#include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/outline.h"
 #include "scenarios/harness/schema/units.h"
 
@@ -52,6 +53,14 @@ void add_words(const OutlineKey& key, const std::string& path, std::vector<Row>&
   }
 }
 
+// Returns a sentence if the setting of a broker or topic may have no effect.
+std::string caveat_of(std::string_view setting) {
+  if (!is_obeyed(setting)) return " Faultline's broker ignores it.";
+  Scenario like_kafka;
+  like_kafka.rules = RuleSet::kKafka44;
+  return is_only_dynamic(like_kafka, setting) ? " It has no effect with Kafka's rules." : "";
+}
+
 void add_rows(const OutlineKey& key, const std::string& prefix, std::vector<Row>& rows) {
   std::string path = prefix + key.name;
   std::string doc = key.doc;
@@ -61,9 +70,11 @@ void add_rows(const OutlineKey& key, const std::string& prefix, std::vector<Row>
   const std::string shown_default = key.required ? "required" : key.default_text;
   rows.push_back({path, type_of(key), shown_default, doc});
   if (key.kind == KeyKind::kConfigs) {
+    const bool is_of_client = path.starts_with("clients") || path.starts_with("streams");
     for (const metadata::ConfigDef* def : key.configs) {
       rows.push_back({"    " + std::string(def->name), "",
-                      std::string(def->default_value.value_or("")), std::string(def->doc)});
+                      std::string(def->default_value.value_or("")),
+                      std::string(def->doc) + (is_of_client ? "" : caveat_of(def->name))});
     }
     return;
   }

@@ -1,5 +1,6 @@
 version: 1
 name: failures
+rules: kafka-4.4
 cluster: {brokers: 3}
 topics:
   incoming: {replication: 3, config: {min.insync.replicas: 2}}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Real Kafka brokers that replicate to each other, or a single one. They run until {@link #close()},
+ * Faultline's brokers that replicate to each other, or a single one. They run until {@link #close()},
  * and also end with this process, if that is killed.
  */
 public final class Cluster implements AutoCloseable {

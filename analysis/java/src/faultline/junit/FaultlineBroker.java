@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Starts real Kafka brokers for a test. Tests receive them as a parameter: a {@link Broker}, or the
+ * Starts Faultline's brokers for a test. Tests receive them as a parameter: a {@link Broker}, or the
  * whole {@link Cluster}.
  *
  * <p>On a method, they are for this test only. On a class, all its tests share them, and each test
