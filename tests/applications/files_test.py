@@ -47,6 +47,17 @@ class Files(Checkout):
                      f"OUT={self.folder}/out; mkdir $OUT; echo 4 >$OUT/file")
         self.assertEqual({"old": "2\n", "new": "3\n", "file": "4\n"}, {each.name: each.read_text() for each in self.folder.glob("*/*")})
 
+    def test_a_renamed_folder_has_its_new_name_and_cd_keeps_nothing(self):
+        self.write("state/old/file", "")
+        before = self.names()
+        self.assertEqual([f"{self.folder}/state/new"], self.printed(f"cd {self.folder}/state; mv old new; cd new; rm file; /bin/pwd"))
+        self.assertEqual(before, self.names())
+
+    def test_the_account_names_a_write_that_outlives_the_run(self):
+        self.write("state/old", "")
+        for name in ("old", "new"):
+            self.assertEqual(name == "old", "outlive" in self.faultline("run", "s.yaml", "--app", f"app=echo 1 >state/{name}").stdout)
+
 
 if __name__ == "__main__":
     unittest.main()

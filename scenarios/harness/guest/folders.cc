@@ -6,6 +6,7 @@
 #include <set>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 #include "sim/guest/calls/file_times.h"
 
@@ -31,14 +32,16 @@ std::vector<std::string> parts_of_command(const std::string& command) {
   return parts;
 }
 
-// Returns the absolute paths in a command. The working directory and those above it do not count,
-// because `cd` and PYTHONPATH name them for their code.
+// Returns the absolute paths in a command. The target of `cd` does not count, nor do the working
+// directory and those above it, which PYTHONPATH names for their code.
 std::vector<std::string> outputs_of(const std::string& command) {
   std::error_code error;
   const std::string work = fs::current_path(error);
   std::vector<std::string> outputs;
-  for (const std::string& part : parts_of_command(command)) {
-    if (!part.starts_with('/')) continue;
+  std::string before;
+  for (std::string& part : parts_of_command(command)) {
+    if (part.starts_with('-')) part.erase(0, 2);  // -o/path
+    if (part.empty() || std::exchange(before, part) == "cd" || !part.starts_with('/')) continue;
     std::string path = fs::weakly_canonical(part, error);
     if (path.ends_with('/')) path.pop_back();
     if (!guest::is_within(work, path)) outputs.push_back(std::move(path));

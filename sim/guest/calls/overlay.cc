@@ -54,8 +54,7 @@ fs::path Overlay::original_of(const Path& folder) const {
 }
 
 fs::path Overlay::parent_of(const Path& folder) const {
-  const auto found = parents_.find(folder);
-  return found == parents_.end() ? original_of(folder.parent_path()) : found->second;
+  return original_of((places_.contains(folder) ? places_.at(folder) : folder).parent_path());
 }
 
 bool Overlay::is_above(const std::string& upper, const std::string& lower) const {
@@ -69,9 +68,12 @@ bool Overlay::is_above(const std::string& upper, const std::string& lower) const
 }
 
 std::string Overlay::to_original(const std::string& path) const {
-  const std::string top = path.substr(0, path.find('/', root_.size() + 1));
-  if (!shadowed_.contains(top)) return path;
-  return top == path ? original_of(top) : original_of(top) / path.substr(top.size() + 1);
+  if (!path.starts_with('/')) return path;
+  std::string result;
+  Path at = original_of(path);
+  for (int depth = 0; at != "/" && depth < kDepthMax; ++depth, at = parent_of(at))
+    result.insert(0, "/" + (places_.contains(at) ? places_.at(at) : at).filename().string());
+  return result.empty() ? "/" : result;
 }
 
 Overlay::Entry Overlay::find(const Path& folder, const Path& name) const {
@@ -105,7 +107,7 @@ std::optional<std::string> Overlay::resolve(const std::string& from, const std::
       break;
     }
     const Entry entry = find(at, name);
-    if (S_ISDIR(entry.mode) && entry.file != entry.name) parents_[entry.file] = at;
+    if (S_ISDIR(entry.mode) && entry.file != entry.name) places_[entry.file] = entry.name;
     if (S_ISLNK(entry.mode) && (!names.empty() || use.follows_link)) {
       std::error_code ignored;
       const Path target = fs::read_symlink(entry.name, ignored);

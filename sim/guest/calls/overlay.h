@@ -39,10 +39,11 @@ class Overlay {
   // Returns where `path` leads from the canonical directory `from`, or nothing if it meets no
   // shadow. If a shadow cannot be created, the result is a path on which every call fails.
   std::optional<std::string> resolve(const std::string& from, const std::string& path, PathUse use);
-  // Returns the path that a canonical path in a shadow stands for. Returns other paths unchanged.
+  // Returns the path by which guests reach this canonical one.
   std::string to_original(const std::string& path) const;
   // Returns whether this canonical path is deleted with the run.
   bool is_of_run(const std::string& path) const;
+  bool is_kept(const std::string& path) const;
   // For two results of resolve() that a rename would replace. Returns whether the first is a
   // directory above the second, which the kernel cannot see across shadows.
   bool is_above(const std::string& upper, const std::string& lower) const;
@@ -55,7 +56,6 @@ class Overlay {
     mode_t mode = 0;  // 0: it does not exist
   };
 
-  bool is_kept(const std::string& path) const;
   Path view_of(const Path& folder) const;
   Path original_of(const Path& folder) const;
   Path parent_of(const Path& folder) const;
@@ -68,7 +68,7 @@ class Overlay {
   const std::vector<std::string> kept_;
   std::map<Path, Path> shadows_;        // by original
   std::map<Path, Path> shadowed_;       // by shadow
-  std::map<Path, Path> parents_;        // where the placeholder of a directory was last found
+  std::map<Path, Path> places_;         // where the placeholder of a directory was last found
   std::vector<std::string> originals_;  // by the modification time of their placeholder
   size_t next_shadow_ = 0;
 };

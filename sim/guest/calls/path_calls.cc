@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 #include <utility>
 
 #include <fcntl.h>
@@ -109,6 +110,18 @@ int64_t make_link(Caller& caller) {
   return call.translate(kLink).perform();
 }
 
+// Reports the first write that outlives the run although the command has not asked for that.
+void report_lasting_write(const Caller& caller, const std::string& path, int64_t descriptor) {
+  const Overlay* const overlay = caller.system.options.overlay;
+  if (overlay == nullptr) return;
+  std::error_code ignored;
+  const std::string file = std::filesystem::read_symlink(caller.place_of(descriptor), ignored);
+  if (!overlay->is_of_run(file) && !overlay->is_kept(file) && !is_within(file, "/proc") &&
+      std::filesystem::is_regular_file(file, ignored))
+    caller.system.refuse("writes into existing files",
+                         "they outlive the run; the first was " + path.substr(path.rfind('/') + 1));
+}
+
 int64_t open_file(Caller& caller) {
   PathArgument argument = caller.call().number == SYS_openat ? in_folder(1) : plain(0);
   const uint64_t flags = caller.call().number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
@@ -128,9 +141,9 @@ int64_t open_file(Caller& caller) {
   call.translate(argument);
   if ((flags & O_ACCMODE) == O_RDONLY) return call.pass();
   const int64_t opened = call.perform();
-  if (opened >= 0)
-    caller.system.file_times.note_opened(caller.place_of(opened),
-                                         caller.system.env.clock.wall_now());
+  if (opened < 0) return opened;
+  report_lasting_write(caller, path, opened);
+  caller.system.file_times.note_opened(caller.place_of(opened), caller.system.env.clock.wall_now());
   return opened;
 }
 
