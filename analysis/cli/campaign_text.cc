@@ -24,7 +24,8 @@ std::string_view plural(uint64_t count) { return count == 1 ? "" : "s"; }
 // something was lost or broken, so it is not green then.
 std::string expectation_text(const report::RunCounts& counts, const search::Summary& summary,
                              bool is_good, const Console& console) {
-  const bool is_clean = counts.lost == 0 && counts.violated == 0 && counts.runs_with_stall == 0;
+  const bool is_clean = counts.lost == 0 && counts.violated == 0 && counts.runs_with_stall == 0 &&
+                        counts.runs_with_harm == 0;
   if (is_good) return console.styled(is_clean ? Style::kGreen : Style::kPlain, "as expected");
   const std::string text = "not as expected";
   return console.styled(Style::kRed,
@@ -175,7 +176,13 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
     if (line.measure->name == "lost")
       for (const auto& [seed, count] : line.values) lost[seed] += static_cast<uint64_t>(count);
   for (const auto& [seed, outcome] : results.outcomes) {
-    const uint64_t count = std::max(lost[seed], outcome.lost_permitted);
+    const uint64_t count = lost.contains(seed) ? lost[seed] : outcome.lost_permitted;
+    for (const check::HarmKind& kind : check::kHarmKinds) {
+      counts.harm.*kind.count += outcome.harm.*kind.count;
+      counts.runs_with_kind.*kind.count += outcome.harm.*kind.count > 0 ? 1 : 0;
+    }
+    counts.runs_with_harm += outcome.harm != check::Harm{} || !outcome.remarks.empty() ? 1 : 0;
+    for (const std::string& remark : outcome.remarks) ++counts.remarks[remark];
     counts.lost += count;
     counts.runs_with_loss += count > 0 ? 1 : 0;
     counts.runs_with_stall += outcome.stalls.longest_ns > 0 ? 1 : 0;

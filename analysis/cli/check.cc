@@ -360,7 +360,10 @@ bool save_all(const CheckOptions& options, const Job& job, const Console& consol
   const bool is_saved = job.results_file.empty() || save(job.results_file, Content::kResults,
                                                          search::to_text(job.results), console);
   return (options.junit.empty() ||
-          save(options.junit, Content::kJunit, search::junit(job.results), console)) &&
+          save(options.junit, Content::kJunit,
+               search::junit(job.results, /*is_final=*/true,
+                             campaign_fault(job.scenario, search::summarise(job.results))),
+               console)) &&
          is_saved;
 }
 

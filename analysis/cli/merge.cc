@@ -55,7 +55,10 @@ Exit merge(const MergeOptions& options, const Console& console) {
   const bool is_saved =
       (options.results.empty() ||
        save(options.results, Content::kResults, search::to_text(*all), console)) &&
-      (options.junit.empty() || save(options.junit, Content::kJunit, search::junit(*all), console));
+      (options.junit.empty() ||
+       save(options.junit, Content::kJunit,
+            search::junit(*all, /*is_final=*/true, campaign_fault(parsed.scenario, summary)),
+            console));
   if (!is_saved) return Exit::kNoInput;
   return campaign_exit(parsed.scenario, summary);
 }

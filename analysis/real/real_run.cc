@@ -233,7 +233,7 @@ void judge(const RealRun& run, const BrokerEvidence& word, const Scenario& scena
   complete_history(run.told(), run.auditor(), word, *result.recorder);
   result.report = checks.report();
   scenarios::keep_judged(find_judgeable(scenario), result.report);
-  scenarios::judge_stalls(scenario, result.report);
+  scenarios::give_verdict(scenario, result.report);
 }
 
 Result<void> open_gates(const NodeFolders& folders, Links& links) {

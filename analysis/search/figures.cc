@@ -37,12 +37,24 @@ constexpr auto kApplication = [] {
   return both;
 }();
 
+// Result files store figures by their place, so further measures come last.
+constexpr auto with_harm(const auto& measures) {
+  constexpr Measure kHarm[] = {
+      {.name = "processed twice"}, {.name = "aborted but read"}, {.name = "left unread"}};
+  std::array<Measure, sizeof measures / sizeof(Measure) + std::size(kHarm)> all{};
+  std::ranges::copy(kHarm, std::ranges::copy(measures, all.begin()).out);
+  return all;
+}
+constexpr auto kOfProducer = with_harm(kProducer);
+constexpr auto kOfConsumer = with_harm(kConsumer);
+constexpr auto kOfApplication = with_harm(kApplication);
+
 }  // namespace
 
 std::span<const Measure> measures_of(check::ClientType type) {
-  if (type == check::ClientType::kApplication) return kApplication;
-  if (type == check::ClientType::kProducer) return kProducer;
-  return kConsumer;
+  if (type == check::ClientType::kApplication) return kOfApplication;
+  if (type == check::ClientType::kProducer) return kOfProducer;
+  return kOfConsumer;
 }
 
 Figures figures_of(const check::Account& account) {
@@ -59,6 +71,9 @@ Figures figures_of(const check::Account& account) {
         own.push_back(count(each));
     own.push_back(client.longest_silence.length_ns);
     if (client.type == check::ClientType::kApplication) own.push_back(count(client.sent_again));
+    for (const uint64_t each :
+         {client.processed_twice, client.aborted_but_read, client.left_unread})
+      own.push_back(count(each));
     ASSERT_OP(own.size(), ==, measures_of(client.type).size());
   }
   return figures;

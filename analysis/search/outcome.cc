@@ -46,6 +46,10 @@ Outcome read(const Json& json) {
   outcome.stalls = {json.value("stall_ns", int64_t{-1}), json.value("stall", ""),
                     json.value("stall_because", ""), json.value("stall_try", ""),
                     json.value("stall_causes", std::set<std::string>{})};
+  if (json.contains("harm"))
+    for (const check::HarmKind& kind : check::kHarmKinds)
+      outcome.harm.*kind.count = json.at("harm").value(std::string(kind.key), uint64_t{0});
+  outcome.remarks = json.value("remarks", std::set<std::string>{});
   outcome.episodes = json.value("episodes", uint64_t{0});
   for (const Json& each : json.value("findings", Json::array()))
     outcome.findings.push_back({each.at("signature").get<std::string>(), each.value("detail", ""),
@@ -85,6 +89,10 @@ std::string to_json(const Outcome& outcome) {
   put(json, "stall_because", outcome.stalls.because);
   put(json, "stall_try", outcome.stalls.advice);
   put(json, "stall_causes", outcome.stalls.causes);
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (outcome.harm.*kind.count > 0)
+      json["harm"][std::string(kind.key)] = outcome.harm.*kind.count;
+  put(json, "remarks", outcome.remarks);
   put(json, "episodes", outcome.episodes);
   for (const EpisodeFinding& each : outcome.findings)
     json["findings"].push_back(

@@ -57,6 +57,8 @@ struct Outcome {
   report::StallSummary stalls;
   uint64_t episodes = 0;  // that were played
   std::vector<EpisodeFinding> findings;
+  check::Harm harm;
+  std::set<std::string> remarks;  // see report::remarks_of()
 
   bool is_failure() const { return !is_expected || !crash.empty() || diverged; }
   // Compares what must not depend on processes, machines and time.

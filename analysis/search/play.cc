@@ -48,18 +48,14 @@ std::vector<EpisodeFinding> findings_of(const scenarios::RunResult& result) {
 }
 
 // Describes why the run is not what the scenario expects.
-void describe_failure(const scenarios::Scenario& scenario, const check::CheckReport& report,
-                      Outcome& outcome) {
+void describe_failure(const check::CheckReport& report, Outcome& outcome) {
   if (report.verdict == check::Verdict::kViolated) {
     const std::vector<std::string> signatures = shrink::signatures_of(report);
     outcome.signature = signatures.empty() ? "violated" : signatures.front();
     const check::Finding* finding = first_finding(report, outcome.signature);
     if (finding != nullptr) outcome.detail = detail_of(*finding);
-  } else if (scenario.expect.verdict == scenarios::Verdict::kViolated) {
-    outcome.signature = "no property was violated, although that is expected";
   } else {
-    outcome.signature = "acknowledged records were lost, although the scenario permits none";
-    outcome.detail = fmt::format("{} acknowledged records lost", report.records_lost_permitted);
+    outcome.signature = "no property was violated, although that is expected";
   }
 }
 
@@ -105,20 +101,21 @@ Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& resu
 }
 
 std::string run_json(const std::string& scenario, const scenarios::RunResult& result) {
-  // Programs may rely on the positions of LOST and PROMISES, so the stalls follow them.
+  // Programs may rely on the positions of LOST and PROMISES, so the other harm follows them.
   report::OutcomeLines lines = report::outcome_of(result.report);
-  const auto stalled = std::ranges::find(lines, "STALLED", &report::OutcomeLine::label);
+  const auto stalled = lines.begin() + (lines.front().label == "LOST" ? 1 : 0);
   std::rotate(stalled,
               std::ranges::find(stalled, lines.end(), "PROMISES", &report::OutcomeLine::label),
               lines.end());
   return fmt::format(
-      R"({{"scenario":{},"seed":{},"fingerprint":"{}","events":{},"simulated_ns":{},"version":"{}","rules":"{}","lost":{},"outcome":{},"stalls":{},"account":{},{}"report":{}}})"
+      R"({{"scenario":{},"seed":{},"fingerprint":"{}","events":{},"simulated_ns":{},"version":"{}","rules":"{}","lost":{},"harm":{},"outcome":{},"stalls":{},"account":{},{}"report":{}}})"
       "\n",
       scenarios::json_quoted(scenario), result.seed, result.recorder->fingerprint().to_string(),
       result.recorder->event_count(), result.simulated.ns, this_version(), result.report.rules,
-      report::lost_records(result.report), report::outcome_json(lines),
-      check::stalls_json(result.report.stalls), check::account_json(result.report.account),
-      failed_requests_json(result), check::report_json(result.report));
+      result.report.harm().lost, check::harm_json(result.report.harm()),
+      report::outcome_json(lines), check::stalls_json(result.report.stalls),
+      check::account_json(result.report.account), failed_requests_json(result),
+      check::report_json(result.report));
 }
 
 std::string file_name_part(const std::string& scenario) {
@@ -160,6 +157,8 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   outcome.events = result.recorder->event_count();
   outcome.episodes = result.episodes.size();
   outcome.stalls = report::summary_of(result.report.stalls);
+  outcome.harm = result.report.harm();
+  outcome.remarks = report::remarks_of(result.report);
   outcome.account = figures_of(result.report.account);
   if (options.coverage) {
     outcome.marks = coverage.marks();
@@ -172,7 +171,7 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     outcome.is_expected = outcome.detail.empty();
     if (!outcome.is_expected) outcome.signature = options.symptom_name;
   } else if (!outcome.is_expected) {
-    describe_failure(scenario, result.report, outcome);
+    describe_failure(result.report, outcome);
     if (scenario.faults.episodes > 0) outcome.findings = findings_of(result);
   }
   if (options.json) played.report = run_json(scenario.name, result);

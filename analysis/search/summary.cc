@@ -93,7 +93,7 @@ Summary summarise(const Results& results) {
     summary.unknown += outcome.verdict == check::Verdict::kUnknown ? 1 : 0;
     summary.diverged += outcome.diverged ? 1 : 0;
     summary.lost_permitted += outcome.lost_permitted;
-    summary.runs_with_loss += outcome.lost_permitted > 0 ? 1 : 0;
+    summary.runs_with_loss += outcome.lost_permitted + outcome.harm.lost > 0 ? 1 : 0;
     if (!outcome.why_unknown.empty()) ++summary.unknown_because[outcome.why_unknown];
     ++summary.plans[outcome.plan_class];
     for (const auto& [kind, tally] : outcome.faults) summary.faults[kind].add(tally);
@@ -118,7 +118,8 @@ std::vector<std::string> unreached(const Summary& summary) {
   return names;
 }
 
-std::string junit(const Results& results, bool is_final) {
+std::string junit(const Results& results, bool is_final, const std::string& fault) {
+  const uint64_t faults = fault.empty() ? 0 : 1;
   const Summary summary = summarise(results);
   int64_t wall_us = 0;
   uint64_t skipped = 0;
@@ -130,8 +131,8 @@ std::string junit(const Results& results, bool is_final) {
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
       "<testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" "
       "time=\"{}\">\n",
-      escaped(results.name), summary.runs + (is_final ? 0 : 1),
-      summary.unexpected - summary.crashed, summary.crashed + (is_final ? 0 : 1), skipped,
+      escaped(results.name), summary.runs + faults + (is_final ? 0 : 1),
+      summary.unexpected - summary.crashed + faults, summary.crashed + (is_final ? 0 : 1), skipped,
       seconds_of(wall_us));
   for (const auto& [seed, outcome] : results.outcomes) text += test_case(results, outcome);
   if (!is_final)
@@ -140,6 +141,12 @@ std::string junit(const Results& results, bool is_final) {
         "    <error message=\"check has not finished: {} seeds have run so far\"/>\n"
         "  </testcase>\n",
         escaped(results.name), summary.runs);
+  if (faults > 0)
+    text += fmt::format(
+        "  <testcase classname=\"{}\" name=\"all seeds\">\n"
+        "    <failure message=\"{}\"/>\n"
+        "  </testcase>\n",
+        escaped(results.name), escaped(fault));
   return text + "</testsuite>\n";
 }
 

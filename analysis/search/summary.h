@@ -47,6 +47,7 @@ std::vector<std::string> unreached(const Summary& summary);
 
 // `is_final`: no more outcomes will follow. Otherwise the report contains an error, so that no
 // build server takes it for that of a whole campaign.
-std::string junit(const Results& results, bool is_final = true);
+// If the campaign fails as a whole, `fault` says why, and becomes a failed test.
+std::string junit(const Results& results, bool is_final = true, const std::string& fault = {});
 
 }  // namespace faultline::search

@@ -89,7 +89,8 @@ struct BrokerStarted {
 };
 
 // The program sent a record whose key and value it had already sent to this topic. A retry by its
-// client library is not reported, nor are records of transactions, which may have been aborted.
+// client library is reported only if it has another producer id or epoch. Records of transactions,
+// which may have been aborted, are not reported.
 struct SentAgain {
   static constexpr MessageSpec kSpec = event_spec("app.sent_again");
   static constexpr EventType kType = event_type<SentAgain>(0x1267, kSpec);

@@ -61,6 +61,17 @@ uint64_t ClientAccount::refused_count() const {
   return count;
 }
 
+Harm ClientAccount::harm() const {
+  return {.lost = lost,
+          .refused = refused_count() + in_doubt - in_flight,
+          .doubled = doubled + sent_again,
+          .processed_twice = processed_twice,
+          .aborted_but_read = aborted_but_read,
+          .never_processed = skipped + left_unread,
+          .clients_ended = ended_with.empty() ? 0U : 1U,
+          .not_read_back = not_read_back};
+}
+
 std::string account_json(const Account& account) {
   std::string json = "{";
   for (const ClientAccount& client : account) {

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "model/harm/harm.h"
+
 namespace faultline::check {
 
 enum class ClientType : uint8_t {
@@ -52,22 +54,30 @@ struct PartitionSilence {
 struct ClientAccount {
   std::string name;
   ClientType type = ClientType::kProducer;
+  std::string group;
   Silence longest_silence;
   // By topic: the partition with the longest silence. One partition may be silent while others make
   // progress.
   std::map<std::string, PartitionSilence> partition_silences;
   ProgramEnds ends;
+  std::string ended_with;  // the error that last ended it; empty: none
 
   // --- producers; each record sent is acked, refused or in doubt ---
   uint64_t sent = 0;                        // records that the application passed to the producer
   uint64_t acked = 0;                       // with acks=0: sent out
   std::map<std::string, uint64_t> refused;  // by error; none of these is in the log
   uint64_t in_doubt = 0;
-  uint64_t lost = 0;          // acked, but missing in the log although no retention deleted it
-  uint64_t doubled = 0;       // extra copies in the log
+  uint64_t in_flight = 0;  // of these: sent shortly before the end of the run, and still unanswered
+  uint64_t lost = 0;       // acked, but missing in the log although no retention deleted it
+  uint64_t doubled = 0;    // extra copies in the log
+  uint64_t lost_with_acks_0 = 0;    // of `lost`
+  uint64_t doubled_idempotent = 0;  // of `doubled`
+  uint64_t processed_twice = 0;     // see Harm for these three
+  uint64_t aborted_but_read = 0;
+  uint64_t not_read_back = 0;
   uint64_t out_of_order = 0;  // stored behind a record that was sent later
   // Of an application: records in the log whose key and value it had already sent, so that they are
-  // there twice. `doubled` counts what the client library repeats.
+  // there twice. `doubled` counts the retries that brokers could have recognized.
   uint64_t sent_again = 0;
   std::string sent_again_first;  // the first of them: "key 17, value paid"
   // Of an application that sends old timestamps: records that retention.ms deleted unread.
@@ -80,9 +90,12 @@ struct ClientAccount {
   uint64_t read = 0;
   uint64_t skipped = 0;     // never delivered, although it has read later records
   uint64_t read_again = 0;  // had been read before, by it or another member of its group
-  uint64_t lag_max = 0;     // records behind the end of a partition
+  uint64_t left_unread =
+      0;  // at the end, by a reader that was far behind; a group's first member has all
+  uint64_t lag_max = 0;  // records behind the end of a partition
 
   uint64_t refused_count() const;
+  Harm harm() const;
 };
 
 using Account = std::vector<ClientAccount>;  // in the order of the scenario

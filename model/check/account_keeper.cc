@@ -6,6 +6,9 @@
 #include <set>
 #include <utility>
 
+#include "model/harm/sent_records.h"
+#include "model/stalls/stall.h"
+
 namespace faultline::check {
 namespace {
 
@@ -20,6 +23,7 @@ AccountKeeper::AccountKeeper(const std::vector<AccountedClient>& clients) {
     Client& client = clients_.emplace_back();
     client.account.name = each.name;
     client.account.type = each.type;
+    client.account.group = each.group;
     if (!reads(each.type)) continue;
     for (const std::string& topic : each.topics) consumers_[topic].push_back(by_node_[each.node]);
     client.group = group_count_;
@@ -66,8 +70,12 @@ void AccountKeeper::on(const Moment& moment, const history::ClientStarted&) {
   if (Client* client = client_of(moment.header.node)) client->is_at_work = true;
 }
 
-void AccountKeeper::on(const Moment& moment, const history::ClientStopped&) {
-  if (Client* client = client_of(moment.header.node)) stop(*client, moment.header.time_ns);
+void AccountKeeper::on(const Moment& moment, const history::ClientStopped& event) {
+  Client* client = client_of(moment.header.node);
+  if (client == nullptr) return;
+  stop(*client, moment.header.time_ns);
+  if (has_failed(event) && client->account.type != ClientType::kApplication)
+    client->account.ended_with = event.reason;
 }
 
 // --- producers ---
@@ -125,11 +133,6 @@ void AccountKeeper::on(const Moment& moment, const history::SendRefused& event) 
   ++client->account.sent;
   ++client->account.refused[event.error];
   client->wait.begin(moment.header.time_ns);
-}
-
-void AccountKeeper::on(const Moment&, const history::SentAgain& event) {
-  first_sends_[event.first] = first_sends_[event.send] = event.first;
-  sent_again_.emplace(event.first, event.record);
 }
 
 void AccountKeeper::on(const Moment&, const InPartition<history::OldTimestamp>& old) {
@@ -225,8 +228,17 @@ void AccountKeeper::on(const Moment& moment, const history::GroupJoining& event)
 }
 
 void AccountKeeper::on(const Moment& moment, const history::WorkBegan& event) {
-  if (Client* client = client_of(moment.header.node))
-    client->worked += static_cast<uint64_t>(event.records);
+  Client* client = client_of(moment.header.node);
+  if (client == nullptr) return;
+  client->worked += static_cast<uint64_t>(event.records);
+  if (!reads(client->account.type)) return;
+  // Records from its buffer end a silence, too.
+  client->wait.end(moment.header.time_ns);
+  for (const size_t number : client->logs)
+    for (const auto& each : event.ends)
+      if (const TopicPartition& name = *logs_[number].name;
+          name.partition == each.partition && name.topic == each.topic)
+        logs_[number].progress[client->group].wait.end(moment.header.time_ns);
 }
 
 // --- logs ---
@@ -237,13 +249,11 @@ void AccountKeeper::on(const Moment& moment, const InPartition<history::LogStart
   const Offset end = std::min(event.start_offset, log.end_offset());
   const Offset appended = log.batches().front().batch.base_offset;
   Log& known = log_of(log);
-  const bool may_be_early = known.has_old_timestamps && event.reason == "retention.ms";
+  if (!known.has_old_timestamps || event.reason != "retention.ms") return;
   const int64_t due_ns = moment.header.time_ns - event.retention_ms * 1'000'000;
   for (Offset offset = std::max(log.start_offset(), appended); offset < end; ++offset) {
     const Slot* slot = log.slot_at(offset);
-    if (slot == nullptr) continue;
-    known.nameless_deleted += slot->has_digest ? 0 : 1;
-    if (may_be_early && slot->read == 0) known.expired_unread.emplace(offset, due_ns);
+    if (slot != nullptr && slot->read == 0) known.expired_unread.emplace(offset, due_ns);
   }
 }
 
@@ -281,28 +291,31 @@ bool AccountKeeper::Log::was_cut(Offset offset, uint32_t incarnation) const {
 
 void AccountKeeper::on(const Moment&, const ByReader<history::ReadThrough>& by_reader) {
   const auto& [log, reader, event] = by_reader;
-  Log& known = log_of(log);
-  known.is_read_through = true;
-  known.unmet = unmet_acks(log, reader, event);
-  known.unseen = known.nameless_deleted + unseen_records(log, reader, event);
-  known.reader = reader.number;
-}
-
-void AccountKeeper::on(const Moment&, const RecordReplaced& event) {
-  Log::Replaced& replaced = log_of(event.log).replaced[event.reader.number];
-  replaced.offsets.insert(event.claim.offset);
-  if (event.claim.send != nullptr) replaced.by_sends.insert(event.claim.send->number);
+  log_of(log).uncommitted = log.end_offset() - event.end_offset;
 }
 
 // --- the end ---
 
 Account AccountKeeper::close(const ClientHistory& history, const PartitionHistories& logs,
-                             int64_t end_ns) const {
+                             const RecordCounts& records, int64_t end_ns) const {
   std::vector<const PartitionHistory*> by_number(logs.size());
   for (const PartitionHistory& log : logs.all()) by_number[log.number()] = &log;
   std::vector<Client> clients = clients_;
   close_reading(by_number, end_ns, clients);
-  close_writing(history, by_number, clients);
+  close_losses(history, by_number, records, clients);
+  close_order(history, end_ns, clients);
+  for (const auto& [node, counts] : records.clients) {
+    if (!by_node_.contains(node)) continue;
+    ClientAccount& own = clients[by_node_.at(node)].account;
+    own.doubled = counts.doubled;
+    own.doubled_idempotent = counts.doubled_idempotent;
+    own.sent_again = counts.sent_again;
+    own.sent_again_first = counts.sent_again_first;
+    own.processed_twice = counts.processed_twice;
+    own.aborted_but_read = counts.aborted_but_read;
+    if (counts.was_fenced && own.type != ClientType::kApplication)
+      own.ended_with = "it was fenced, and lost its transactional.id";
+  }
   close_waits(by_number, end_ns, clients);
   Account account;
   for (Client& client : clients) {
@@ -386,53 +399,48 @@ void AccountKeeper::close_waits(const std::vector<const PartitionHistory*>& logs
   }
 }
 
-// Finds out where each acked record is at the end. With acks=0 no ack contains the offset: a record
-// that no reader of the whole log has found counts as lost, except for as many as that reader could
-// not see.
-void AccountKeeper::close_writing(const ClientHistory& history,
-                                  const std::vector<const PartitionHistory*>& logs,
-                                  std::vector<Client>& clients) const {
-  std::vector<uint64_t> nameless;
-  for (const Log& log : logs_) nameless.push_back(log.unseen);
-  const auto is_lost = [&](const Send& send) {
-    const PartitionHistory& log = *logs[send.log];
+// Where the last reader could not look, the history of the log may prove a further loss. It never
+// takes one back.
+void AccountKeeper::close_losses(const ClientHistory& history,
+                                 const std::vector<const PartitionHistory*>& logs,
+                                 const RecordCounts& records, std::vector<Client>& clients) const {
+  std::vector<int64_t> tails(logs_.size());
+  const auto is_lost = [&](const Send& send, Fate::Kind fate) {
     const Log& known = logs_[send.log];
-    const Offset offset = send.placed_at;
-    if (offset < 0) {
-      if (send.outcome == SendOutcome::kFailed) return false;
-      if (nameless[send.log] == 0) return known.is_read_through;
-      --nameless[send.log];
-      return false;
-    }
-    const auto replaced = known.replaced.find(known.reader);
-    const bool has_replaced = replaced != known.replaced.end();
-    if (has_replaced && replaced->second.by_sends.contains(send.number)) return false;
-    if (known.was_cut(offset, send.placed_in)) return true;
-    if (offset < log.start_offset()) return false;
-    if (has_replaced && replaced->second.offsets.contains(offset)) return true;
-    if (!known.is_read_through) return log.causes().damaged_from <= offset;
-    return std::ranges::binary_search(known.unmet, offset);
+    if (fate == Fate::kUnseenTail) return ++tails[send.log] > known.uncommitted;
+    if (fate == Fate::kLost || fate == Fate::kFound || send.placed_at < 0)
+      return fate == Fate::kLost;
+    return known.was_cut(send.placed_at, send.placed_in) ||
+           (fate == Fate::kUnseen && logs[send.log]->causes().damaged_from <= send.placed_at &&
+            logs[send.log]->start_offset() <= send.placed_at);
   };
-  std::set<EventId> stored;  // first sends of which the log has a record
   for (const Send& send : history.sends()) {
     const auto number = by_node_.find(send.invoked.header.node);
     if (number == by_node_.end()) continue;
     ClientAccount& account = clients[number->second].account;
-    account.doubled += send.more_copies;
-    const bool has_gone = is_lost(send);
-    if (has_gone && send.outcome == SendOutcome::kAcked) ++account.lost;
     if (was_deleted_for_its_timestamp(send)) ++account.deleted_unread;
-    const auto first = first_sends_.find(send.invoked.header.id);
-    if (first == first_sends_.end() || has_gone || send.placed_at < 0) continue;
-    if (!stored.insert(first->second).second && account.sent_again++ == 0)
-      account.sent_again_first = sent_again_.at(first->second);
+    if (send.outcome != SendOutcome::kAcked) continue;
+    const Fate::Kind fate = records.fates.at(send.number);
+    if (is_lost(send, fate)) {
+      ++account.lost;
+      account.lost_with_acks_0 += send.request.acks == 0 ? 1 : 0;
+    } else if (fate == Fate::kUnseen || fate == Fate::kUnseenTail) {
+      ++account.not_read_back;
+    }
   }
+}
+
+void AccountKeeper::close_order(const ClientHistory& history, int64_t end_ns,
+                                std::vector<Client>& clients) const {
   // Goes back from the last send. By producer and partition: lowest offset of what was sent later.
   IndexedMap<std::pair<uint32_t, uint32_t>, Offset> later;
   for (const Send& send : std::views::reverse(history.sends())) {
     const auto number = by_node_.find(send.invoked.header.node);
     const Offset offset = send.placed_at;
-    if (number == by_node_.end() || offset < 0) continue;
+    if (number == by_node_.end()) continue;
+    if (send.outcome == SendOutcome::kPending && end_ns - send.invoked.header.time_ns < kStallMinNs)
+      ++clients[number->second].account.in_flight;
+    if (offset < 0) continue;
     const Log& log = logs_[send.log];
     if (log.was_cut(offset, send.placed_in) || send.invoked.header.time_ns < log.made_ns) continue;
     Offset& first = later.try_emplace(std::pair(send.producer, send.log), offset).first->second;
@@ -451,6 +459,7 @@ AccountKeeper::Client* AccountKeeper::client_of(int32_t node) {
 AccountKeeper::Log& AccountKeeper::log_of(const PartitionHistory& log) {
   while (logs_.size() <= log.number()) logs_.emplace_back();
   Log& known = logs_[log.number()];
+  known.name = &log.name();
   if (known.consumers == nullptr) known.consumers = &consumers_[log.name().topic];
   return known;
 }

@@ -21,6 +21,8 @@
 
 namespace faultline::check {
 
+struct RecordCounts;
+
 class AccountKeeper {
  public:
   explicit AccountKeeper(const std::vector<AccountedClient>& clients);
@@ -33,21 +35,20 @@ class AccountKeeper {
   void on(const Moment& moment, const InPartition<history::PassedOver>& event);
   void on(const Moment& moment, const history::SendRefused& event);
   void on(const Moment& moment, const history::WorkBegan& event);
-  void on(const Moment& moment, const history::SentAgain& event);
   void on(const Moment& moment, const InPartition<history::OldTimestamp>& event);
   void on(const Moment& moment, const history::ClientStarted&);
-  void on(const Moment& moment, const history::ClientStopped&);
+  void on(const Moment& moment, const history::ClientStopped& event);
   void on(const Moment& moment, const InPartition<history::LogStartMoved>& event);
   void on(const Moment& moment, const TailRemoved& event);
   void on(const Moment& moment, const ByReader<history::ReadThrough>& event);
-  void on(const Moment& moment, const RecordReplaced& event);
   void on(const Moment& moment, const history::NodeCrashed&);
   // The group of an application is known only when it joins.
   void on(const Moment& moment, const history::GroupJoining& event);
   void on(const Moment& moment, const PartitionDeleted& event);
 
   // Returns the account of a run that has reached `end_ns`.
-  Account close(const ClientHistory& clients, const PartitionHistories& logs, int64_t end_ns) const;
+  Account close(const ClientHistory& clients, const PartitionHistories& logs,
+                const RecordCounts& records, int64_t end_ns) const;
 
  private:
   // A wait that began at `since_ns`; negative: none is in progress. `sign_ns` is the last time at
@@ -96,25 +97,16 @@ class AccountKeeper {
     // (incarnation that the cut ended, first offset removed), both ascending. A later cut replaces
     // those that removed less.
     std::vector<std::pair<uint32_t, Offset>> cuts;
+    const TopicPartition* name = nullptr;
     const std::vector<uint32_t>* consumers = nullptr;  // clients that read its topic
     std::map<uint32_t, Progress> progress;             // by group
     std::map<uint32_t, Writing> writing;               // by client
-    uint64_t nameless_deleted = 0;  // deleted by retention before an ack or a read identified them
-    uint64_t unseen = 0;            // these and unseen_records(), when the log was read through
-    int64_t made_ns = 0;            // when it was created again after a deletion
-    bool is_read_through = false;
-    std::vector<Offset> unmet;  // acked offsets that the reader of the whole log did not find
+    int64_t uncommitted = 0;  // offsets behind the end that the last reader was shown
+    int64_t made_ns = 0;      // when it was created again after a deletion
     bool has_old_timestamps = false;
     // Unread records that retention.ms deleted, by offset. Only those that were sent before this
     // time had been in the log for so long.
     std::map<Offset, int64_t> expired_unread;
-    // What each reader found in place of known records: offsets, and indexes of sends.
-    struct Replaced {
-      std::set<Offset> offsets;
-      std::set<uint32_t> by_sends;
-    };
-    std::map<uint32_t, Replaced> replaced;  // by number of the reader
-    uint32_t reader = 0;                    // the one that read the whole log
   };
 
   Client* client_of(int32_t node);
@@ -132,8 +124,10 @@ class AccountKeeper {
                      std::vector<Client>& clients) const;
   void close_waits(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
                    std::vector<Client>& clients) const;
-  void close_writing(const ClientHistory& history, const std::vector<const PartitionHistory*>& logs,
-                     std::vector<Client>& clients) const;
+  void close_losses(const ClientHistory& history, const std::vector<const PartitionHistory*>& logs,
+                    const RecordCounts& records, std::vector<Client>& clients) const;
+  void close_order(const ClientHistory& history, int64_t end_ns,
+                   std::vector<Client>& clients) const;
 
   std::vector<Client> clients_;
   std::map<std::string, std::vector<uint32_t>> consumers_;  // by topic
@@ -142,10 +136,7 @@ class AccountKeeper {
   std::map<std::string, uint32_t> groups_;                     // by name
   std::map<std::pair<uint32_t, std::string>, int64_t> began_;  // by group and topic
   std::deque<Log> logs_;                                       // by PartitionHistory::number()
-  // Records that applications sent several times: the first send of each, by send.
-  std::map<EventId, EventId> first_sends_;
-  std::map<EventId, std::string> sent_again_;  // the records, by first send
-  std::set<EventId> old_sends_;                // of records with old timestamps
+  std::set<EventId> old_sends_;                                // of records with old timestamps
 };
 
 }  // namespace faultline::check

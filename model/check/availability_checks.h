@@ -46,6 +46,9 @@ class AvailabilityChecks final : public PropertyChecker {
   void on(const Moment& moment, const history::OperationAsked& event);
   void on(const Moment& moment, const history::ReplicasDecided& event);
   void on(const Moment& moment, const history::LogAppended& event);
+  void on(const Moment& moment, const EndProposed& end) {
+    rehearse(end, [&](const history::RunEnded& event) { on(moment, event); });
+  }
   void on(const Moment& moment, const history::RunEnded& event);
   // The partition's history must still have the previous decision.
   void on(const Moment& moment, const history::PartitionDecided& event);

@@ -103,9 +103,7 @@ class CompactionChecker final : public PropertyChecker {
     has_lost_transactions_ |= lost.partition.topic == "__transaction_state";
   }
 
-  void on(const Moment&, const history::FaultInjected& event) {
-    has_wrong_clocks_ |= event.what.starts_with("clock_");
-  }
+  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
 
   // --- what was read ---
   void on(const Moment& moment, const RecordRead& record) {
@@ -260,13 +258,15 @@ class CompactionChecker final : public PropertyChecker {
          ++next) {
       const Keyed& keyed = keyed_[next->second.digest];
       const auto met = reader.met.find(keyed.key);
-      if (met == reader.met.end() || met->second.offset > next->first ||
-          excuses("wrong-clock", has_wrong_clocks_))
-        continue;
+      if (met == reader.met.end() || met->second.offset > next->first) continue;
       if (met->second.leader != who.first->leader()) continue;
       count_check();
       // The value may have been in transit for a while.
       const int64_t waited_ms = (moment.header.time_ns - met->second.time_ns) / kMillisecond;
+      const int64_t wrong_ms = clocks_.of_brokers_ns() / kMillisecond;
+      if (excuses("wrong-clock",
+                  wrong_ms > 0 && waited_ms + wrong_ms >= keyed.delete_retention_ms / 2))
+        continue;
       missed_.push_back({next->second, keyed.key, who, moment.header.time_ns,
                          waited_ms >= keyed.delete_retention_ms / 2});
     }
@@ -285,7 +285,7 @@ class CompactionChecker final : public PropertyChecker {
   ByPartition<const PartitionHistory*> logs_;  // those with keys
   std::set<TopicPartition> transactional_;
   bool has_lost_transactions_ = false;
-  bool has_wrong_clocks_ = false;
+  WrongClocks clocks_;
 };
 
 }  // namespace

@@ -19,7 +19,7 @@ class EligibleLeadersChecker final : public PropertyChecker {
   EligibleLeadersChecker(bool has_unclean_elections, bool trusts_unclean_stops)
       : PropertyChecker("I3"),
         trusts_unclean_stops_(trusts_unclean_stops),
-        may_pass_over_(has_unclean_elections) {}
+        has_unclean_elections_(has_unclean_elections) {}
 
   void on(const Moment& moment, const history::NodeStarted&) {
     brokers_[moment.header.node].is_down = false;
@@ -100,7 +100,9 @@ class EligibleLeadersChecker final : public PropertyChecker {
                             event.leader != before.leader &&
                             std::ranges::count(before.in_sync, event.leader) == 0 &&
                             std::ranges::count(before.eligible, event.leader) == 0;
-    if (is_next && is_unclean && !may_pass_over_) judge_unclean(moment, before, event.leader);
+    const bool is_permitted =
+        may_pass_over_ || (has_unclean_elections_ && bounds().may_be_unclean(event.topic));
+    if (is_next && is_unclean && !is_permitted) judge_unclean(moment, before, event.leader);
   }
 
  private:
@@ -153,6 +155,7 @@ class EligibleLeadersChecker final : public PropertyChecker {
   }
 
   const bool trusts_unclean_stops_;
+  const bool has_unclean_elections_;
   bool may_pass_over_ = false;
   int32_t controller_epoch_ = -1;
   std::optional<history::ReplicasDecided> reassigned_;         // belongs to the next decision

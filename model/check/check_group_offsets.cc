@@ -108,9 +108,7 @@ class CommitsChecker final : public PropertyChecker {
       expired_.erase(place);
     }
   }
-  void on(const Moment&, const history::FaultInjected& event) {
-    has_wrong_clocks_ |= event.what.starts_with("clock_");
-  }
+  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
   // In a transaction, a commit need not name a member.
   void on(const Moment& moment, const history::TransactionBegun&) {
     transactional_.insert(moment.header.node);
@@ -123,12 +121,14 @@ class CommitsChecker final : public PropertyChecker {
     newest_generation_.erase(event.group);
     owners_.erase(place);
     const std::vector<Value>& values = values_[place];
-    if (values.empty() || excuses("wrong-clock", has_wrong_clocks_)) return;
+    if (values.empty()) return;
     count_check();
     constexpr int64_t kMillisecond = 1'000'000;
     const int64_t age_ms = (moment.header.time_ns - values.back().kept_ns) / kMillisecond;
     if (values.back().answered == 0 || !values.back().is_members ||
-        age_ms >= event.retention_ms - kClocksDifferMs)
+        age_ms >= event.retention_ms - kClocksDifferMs ||
+        excuses("wrong-clock", age_ms + clocks_.of_brokers_ns() / kMillisecond >=
+                                   event.retention_ms - kClocksDifferMs))
       return;
     violated(
         finding_in_group(moment, place, "committed-offset-retained",
@@ -279,7 +279,7 @@ class CommitsChecker final : public PropertyChecker {
   std::map<EventId, std::pair<uint64_t, std::string>> asked_;  // unanswered: place and group
   std::map<Place, uint64_t> lost_;  // when commits may have been lost, if there was none since
   std::set<Place> expired_;         // without a commit since
-  bool has_wrong_clocks_ = false;
+  WrongClocks clocks_;
 };
 
 class ResumptionChecker final : public PropertyChecker {

@@ -221,6 +221,9 @@ class ProgressChecker final : public MembersChecker {
     if (event.error == "ABORTED" && committing_.erase(reader) > 0)
       reached_by_.erase_if([&](const auto& each) { return each.first.first == reader; });
   }
+  void on(const Moment& moment, const EndProposed& end) {
+    rehearse(end, [&](const history::RunEnded& event) { on(moment, event); });
+  }
   void on(const Moment& moment, const history::RunEnded& event) {
     if (event.reason != history::RunEnded::kDone || tail_ns_ == INT64_MAX) return;
     for (const auto& [group, topics] : members().topics()) {

@@ -25,8 +25,12 @@ class RetentionChecker final : public PropertyChecker {
     int64_t& longest_ns = waits_ns_[cluster().at(resolved.send.request)];
     longest_ns = std::max(longest_ns, moment.header.time_ns - resolved.send.invoked.header.time_ns);
   }
-  void on(const Moment& moment, const history::FaultInjected& event) {
-    if (event.what.starts_with("clock_")) ++wrong_clocks_[moment.header.node];
+  void on(const Moment& moment, const ClockWentWrong& event) {
+    clocks_.note(moment, event);
+    if (!event.is_of_client) ++wrong_clocks_[moment.header.node];
+  }
+  void on(const Moment& moment, const RecordSent& sent) {
+    clocks_.note_write(moment, sent.send.request.topic);
   }
 
   void on(const Moment&, const InPartition<history::OldTimestamp>& old) {
@@ -69,7 +73,10 @@ class RetentionChecker final : public PropertyChecker {
     const bool is_too_much =
         event.retention_bytes >= 0 && event.bytes_left >= event.retention_bytes;
     if (is_too_much) return;
-    if (is_old || excuses("wrong-clock", is_clock_in_doubt(log))) {
+    const int64_t wrong_ms = clocks_.of_topic_ns(event.topic) / 1'000'000;
+    const bool seems_old =
+        event.retention_ms >= 0 && age_ms + age_ms / 2 + slack_ms + wrong_ms >= event.retention_ms;
+    if (is_old || excuses("wrong-clock", seems_old && is_clock_in_doubt(log))) {
       if (age_ms + age_ms / 2 + kSlackMs < event.retention_ms)
         permit(
             fmt::format("records of {} were deleted before retention.ms ({}) had passed: retention "
@@ -100,7 +107,8 @@ class RetentionChecker final : public PropertyChecker {
 
   bool is_clock_in_doubt(const PartitionHistory& log) const {
     const bool has_others = wrong_clocks_.size() > wrong_clocks_.count(log.node);
-    return has_others || has_wrong_times_.contains(&log);
+    const bool has_writer = clocks_.of_topic_ns(log.name().topic) > clocks_.of_brokers_ns();
+    return has_others || has_writer || has_wrong_times_.contains(&log);
   }
 
   static std::string expectation(const history::LogStartMoved& event) {
@@ -126,7 +134,8 @@ class RetentionChecker final : public PropertyChecker {
               .events = {moment.header.id}});
   }
 
-  std::map<int32_t, int> wrong_clocks_;  // by node
+  WrongClocks clocks_;
+  std::map<int32_t, int> wrong_clocks_;  // by broker
   std::set<const PartitionHistory*> has_wrong_times_;
   std::map<const PartitionHistory*, int64_t> ages_ms_;  // greatest age of a record when it was sent
   ByPartition<Sequence<Appended>> batches_;

@@ -13,6 +13,7 @@
 
 #include "model/check/finding.h"
 #include "model/state/event_bus.h"
+#include "model/state/wrong_clocks.h"
 
 namespace faultline::check {
 
@@ -63,13 +64,22 @@ class PropertyChecker : public Checker {
   }
   // For a promise of progress. If the bound ends `early_ns` from now, the run is too short to tell.
   void overdue(Finding finding, const Bound& bound, int64_t early_ns = 0) {
-    if (is_too_short(early_ns)) return;
+    if (result_.switched_off || is_too_short(early_ns)) return;
     finding.bound = bound.text();
     violated(std::move(finding));
   }
   bool is_too_short(int64_t by_ns) {
     result_.too_short_ns = std::max(result_.too_short_ns, by_ns);
     return excuses("run-too-short", by_ns > 0);
+  }
+  // Finds out whether `judge_end` would find the run too short, and forgets all that it has
+  // reported.
+  void rehearse(const EndProposed& end, const auto& judge_end) {
+    PropertyResult real = std::exchange(result_, {});
+    result_.switched_off = real.switched_off;
+    judge_end(history::RunEnded{std::string(history::RunEnded::kDone)});
+    end.is_undecided |= result_.too_short_ns > 0 && result_.violations == 0 && real.violations == 0;
+    result_ = std::move(real);
   }
   // Reports something that Kafka permits with these settings. The sentence names the setting.
   void permit(std::string sentence) { result_.permissions.insert(std::move(sentence)); }
@@ -100,6 +110,7 @@ class Judge final : public PropertyChecker {
   using PropertyChecker::excuses;
   using PropertyChecker::overdue;
   using PropertyChecker::PropertyChecker;
+  using PropertyChecker::rehearse;
   using PropertyChecker::switch_off;
   using PropertyChecker::violated;
 };

@@ -35,10 +35,6 @@ bool may_follow(std::string_view phase, std::string_view before) {
 
 }  // namespace
 
-void CoordinatorChecks::on(const Moment&, const history::FaultInjected& event) {
-  has_wrong_clocks_ |= event.what.starts_with("clock_");
-}
-
 void CoordinatorChecks::on(const Moment& moment, const history::ClientStarted&) {
   ++lives_[moment.header.node];
 }
@@ -202,13 +198,12 @@ void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
   }
   const int64_t since_ns = found->second;
   const bool is_wanted = !ending_[event.id].empty();
-  if (event.phase != "PrepareAbort" || is_wanted ||
-      states_.excuses("wrong-clock", has_wrong_clocks_))
-    return;
+  if (event.phase != "PrepareAbort" || is_wanted) return;
   states_.count_check();
   const int64_t age_ns = moment.header.time_ns - since_ns;
-  if (age_ns + bounds().clocks.ns() >= int64_t{event.timeout_ms} * 1'000'000)
-    return judge_forced_abort(moment, event);
+  const int64_t early_ns = int64_t{event.timeout_ms} * 1'000'000 - age_ns - bounds().clocks.ns();
+  if (early_ns <= 0) return judge_forced_abort(moment, event);
+  if (states_.excuses("wrong-clock", early_ns <= clocks_.of_brokers_ns())) return;
   Finding finding =
       finding_at(moment, {.name = "transaction of " + event.id}, "transactions-get-their-time",
                  fmt::format("its producer has {} ms to end it", event.timeout_ms),

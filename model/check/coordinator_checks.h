@@ -22,7 +22,7 @@ class CoordinatorChecks final : public Checker {
       : logs_(logs), replaced_(replaced) {}
 
   void on(const Moment&, const history::BrokerStarted&) { has_real_brokers_ = true; }
-  void on(const Moment& moment, const history::FaultInjected& event);
+  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
   void on(const Moment& moment, const history::ClientStarted& event);
   void on(const Moment& moment, const history::IdentityWanted& event);
   void on(const Moment& moment, const history::IdentityGiven& event);
@@ -83,7 +83,7 @@ class CoordinatorChecks final : public Checker {
   // one. Their coordinator may be slow, and begin the transaction only now.
   std::map<std::string, std::set<Life>> ending_;
   std::map<Life, std::string> using_;  // the transactional.id of a producer
-  bool has_wrong_clocks_ = false;
+  WrongClocks clocks_;
   bool has_real_brokers_ = false;
   Judge fencing_{"T6"};
   Judge states_{"T8"};

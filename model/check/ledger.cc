@@ -33,6 +33,11 @@ void FaultLedger::handle(const EventHeader&, const history::OperationAsked& even
   if (event.what == history::OperationAsked::kDeleteTopic) deleted_.insert(event.topic);
 }
 
+void FaultLedger::handle(const EventHeader&, const history::PartitionDecided& event) {
+  if (event.is_unclean && may_be_unclean_ && may_be_unclean_(event.topic))
+    unclean_.insert({event.topic, event.partition});
+}
+
 void FaultLedger::handle(const EventHeader& header, const history::BrokerAcked& event) {
   if (event.is_duplicate || event.last_offset < event.base_offset) return;
   if (deleted_.contains(event.topic)) return;
@@ -167,7 +172,9 @@ void FaultLedger::lose(const EventHeader& header, const Key& key, Partition& par
     } else {
       last.end = from;
     }
-    if (begin < end) {
+    if (begin < end && unclean_.contains(key)) {
+      report_.given_up += static_cast<uint64_t>(end - begin);
+    } else if (begin < end) {
       const auto count = static_cast<uint64_t>(end - begin);
       report_.lost += count;
       report_.lost_silent += is_silent ? count : 0;

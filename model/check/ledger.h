@@ -8,6 +8,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -18,6 +19,7 @@
 #include "broker/history/machines.h"
 #include "broker/history/operations.h"
 #include "broker/history/records.h"
+#include "broker/history/replicas.h"
 #include "model/state/by_node.h"
 #include "sim/trace/recorder.h"
 
@@ -42,11 +44,16 @@ struct LedgerReport {
   uint64_t exposed_max = 0;
   bool has_unclean_stop = false;   // a broker has exited by itself without closing its logs
   std::vector<LedgerLoss> losses;  // the first kLossesMax
+  uint64_t given_up = 0;           // by permitted unclean elections; not in `lost`
   static constexpr size_t kLossesMax = 16;
 };
 
 class FaultLedger final : public sim::EventObserver {
  public:
+  FaultLedger() = default;
+  explicit FaultLedger(std::function<bool(const std::string& topic)> may_be_unclean)
+      : may_be_unclean_(std::move(may_be_unclean)) {}
+
   void on_event(const sim::EventView& event) override;
   const LedgerReport& report() const { return report_; }
 
@@ -95,6 +102,7 @@ class FaultLedger final : public sim::EventObserver {
   void handle(const EventHeader& header, const history::DiskLost& event);
   void handle(const EventHeader& header, const history::DiskDamaged& event);
   void handle(const EventHeader& header, const history::OperationAsked& event);
+  void handle(const EventHeader& header, const history::PartitionDecided& event);
 
   void shorten(const EventHeader& header, const Key& key, Offset end);
   void lose(const EventHeader& header, const Key& key, Partition& partition, Offset from);
@@ -103,6 +111,8 @@ class FaultLedger final : public sim::EventObserver {
   // data, since the copy was made.
   bool was_hit(int32_t node, const Copy& copy) const;
 
+  std::function<bool(const std::string& topic)> may_be_unclean_;
+  std::set<Key> unclean_;      // partitions that have had a permitted unclean election
   std::set<int32_t> stopped_;  // nodes whose last process has exited by itself
   // Returns whether a blow had hit the copy before its log was last opened, and `blow` fell before
   // that, too: then there was no time to copy anything from the node on which `blow` fell.

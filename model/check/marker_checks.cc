@@ -114,13 +114,14 @@ void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& e
       event.progress != history::TransactionDecided::kLoaded)
     return;
   constexpr int64_t kNsPerMs = 1'000'000;
-  decisions_[event.producer_id] = {event.id,
-                                   event.phase,
-                                   event.epoch,
-                                   moment.header.time_ns,
-                                   event.timeout_ms * kNsPerMs,
-                                   moment.header.id,
-                                   moment.header.node};
+  decisions_[event.producer_id] = {
+      event.id,
+      event.phase,
+      event.epoch,
+      moment.header.time_ns,
+      timeouts_ns_.contains(event.id) ? timeouts_ns_[event.id] : event.timeout_ms * kNsPerMs,
+      moment.header.id,
+      moment.header.node};
   if (event.phase.starts_with("Complete")) judge_complete(moment, event);
 }
 
@@ -173,6 +174,7 @@ void MarkerChecks::judge_markers(const Moment& moment, const history::Transactio
 
 void MarkerChecks::on(const Moment& moment, const history::TailStarted& event) {
   tail_ns_ = moment.header.time_ns;
+  settled_ns_ = tail_ns_ + event.settle_ns;
   bound_ns_ = event.bound_ns;
 }
 
@@ -182,8 +184,19 @@ Bound MarkerChecks::bound_of(int64_t timeout_ns) const {
          bounds().abort.at_least(bound_ns_);
 }
 
-bool MarkerChecks::is_overdue(const Moment& moment, int64_t since_ns, int64_t timeout_ns) const {
-  return moment.header.time_ns > std::max(since_ns, tail_ns_) + bound_of(timeout_ns).ns();
+// A busy processor always has an open transaction, so a run waits only for those of the faults'
+// time.
+void MarkerChecks::judge_wait(const Moment& moment, Finding finding, int64_t since_ns,
+                              int64_t timeout_ns) {
+  const Bound bound = bound_of(timeout_ns);
+  const int64_t early_ns = std::max(since_ns, tail_ns_) + bound.ns() - moment.header.time_ns;
+  if (early_ns < 0 || since_ns < settled_ns_) endings_.overdue(std::move(finding), bound, early_ns);
+}
+
+void MarkerChecks::on(const Moment& moment, const history::IdentityWanted& event) {
+  const auto own = bounds().transaction_timeouts_ns.find(moment.header.node);
+  if (own != bounds().transaction_timeouts_ns.end())
+    timeouts_ns_[event.id] = std::max(timeouts_ns_[event.id], own->second);
 }
 
 void MarkerChecks::on(const Moment& moment, const history::RunEnded& event) {
@@ -194,24 +207,22 @@ void MarkerChecks::on(const Moment& moment, const history::RunEnded& event) {
     endings_.count_check();
     const auto decision = decisions_.find(open.producer);
     const int64_t timeout_ns = decision == decisions_.end() ? 0 : decision->second.timeout_ns;
-    if (!is_overdue(moment, open.since_ns, timeout_ns)) continue;
     Finding finding = finding_at(
         moment, {.partition = partition, .from = open.first_offset, .end = open.first_offset + 1},
         "transactions-end", "its producer ends it, or its coordinator does after the timeout",
         fmt::format("a transaction of producer {} has been open since offset {}", open.producer,
                     open.first_offset));
     finding.events = {open.begun};
-    endings_.overdue(std::move(finding), bound_of(timeout_ns));
+    judge_wait(moment, std::move(finding), open.since_ns, timeout_ns);
   }
   for (const auto& [producer, decision] : decisions_) {
     endings_.count_check();
-    const bool is_ending = decision.phase.starts_with("Prepare");
-    if (!is_ending || !is_overdue(moment, decision.since_ns, decision.timeout_ns)) continue;
+    if (!decision.phase.starts_with("Prepare")) continue;
     Finding finding = finding_at(moment, {.name = "transaction of " + decision.id},
                                  "transactions-end", "all its partitions get the marker",
                                  fmt::format("it is still in state {}", decision.phase));
     finding.events = {decision.event};
-    endings_.overdue(std::move(finding), bound_of(decision.timeout_ns));
+    judge_wait(moment, std::move(finding), decision.since_ns, decision.timeout_ns);
   }
 }
 

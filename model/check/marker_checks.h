@@ -31,6 +31,10 @@ class MarkerChecks final : public Checker {
   void on(const Moment& moment, const history::WatermarkMoved& event);
   void on(const Moment& moment, const history::TransactionDecided& event);
   void on(const Moment& moment, const history::TailStarted& event);
+  void on(const Moment& moment, const EndProposed& end) {
+    endings_.rehearse(end, [&](const history::RunEnded& event) { on(moment, event); });
+  }
+  void on(const Moment& moment, const history::IdentityWanted& event);
   void on(const Moment& moment, const history::RunEnded& event);
   // Markers may be among the lost records.
   void on(const Moment& moment, const RecordsLost& lost);
@@ -55,7 +59,7 @@ class MarkerChecks final : public Checker {
   void judge_complete(const Moment& moment, const history::TransactionDecided& event);
   void judge_markers(const Moment& moment, const history::TransactionDecided& event);
   Bound bound_of(int64_t timeout_ns) const;
-  bool is_overdue(const Moment& moment, int64_t since_ns, int64_t timeout_ns) const;
+  void judge_wait(const Moment& moment, Finding finding, int64_t since_ns, int64_t timeout_ns);
   bool may_lack_marker(const OpenTransactions::Place& open) const;
 
   // A marker in the log of a leader that is not known to be committed yet. Kept only once the high
@@ -74,6 +78,9 @@ class MarkerChecks final : public Checker {
   std::map<TopicPartition, Offset> compacted_ends_;
   std::map<std::pair<int32_t, TopicPartition>, Offset> recovered_starts_;  // by node
   std::map<ProducerId, Decision> decisions_;
+  std::map<std::string, int64_t>
+      timeouts_ns_;  // that producers have asked for, by transactional.id
+  int64_t settled_ns_ = 0;
   int64_t tail_ns_ = 0;
   int64_t bound_ns_ = 0;
   Judge stability_{"T4"};

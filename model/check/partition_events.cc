@@ -39,7 +39,7 @@ void PartitionEvents::on(const Moment& moment, const Applied<history::LeaderBega
 }
 
 void PartitionEvents::on(const Moment&, const history::PartitionDecided& event) {
-  if (has_unclean_elections_)
+  if (has_unclean_elections_ && bus_.bounds().may_be_unclean(event.topic))
     partitions_.at(event.topic, event.partition).on_election(event.is_unclean);
 }
 

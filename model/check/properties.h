@@ -200,7 +200,8 @@ inline constexpr Property kProperties[] = {
     {"A1", "applications end as expected",
      "A user's program ends with the exit code that the scenario expects.", "expected-exit"},
     {"A2", "outages stay within your limits",
-     "Writes and reads wait no longer, and no more records are refused, than the scenario expects.",
+     "Writes and reads wait no longer, and no more records are lost, refused or duplicated, than "
+     "the scenario expects.",
      "within-limits"},
     {"Ep1", "recovery after each episode",
      "After the faults of an episode, all nodes run and agree, all replicas are in sync, and no "

@@ -253,7 +253,8 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>
   const int32_t copies = altered_min_isr_.contains(event.topic) ? 1 : partition.min_in_sync;
   partition.is_loss_permitted = doubted >= copies && (is_in_doubt || is_nowhere);
   partition.trust(node);  // the log of the new leader defines what is committed
-  const bool is_unclean = has_unclean_elections_ && partition.state.decided.is_unclean;
+  const bool is_unclean = has_unclean_elections_ && bounds().may_be_unclean(event.topic) &&
+                          partition.state.decided.is_unclean;
   if (!partition.has_lost || completeness_.excuses("unclean-election", is_unclean) ||
       completeness_.excuses("copies-in-doubt", partition.is_loss_permitted))
     return;

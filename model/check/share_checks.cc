@@ -25,8 +25,8 @@ void ShareChecks::on(const Moment& moment, const history::ShareBegan& event) {
       queues_.try_emplace({event.group, {event.topic, event.partition}}, Queue{});
   Queue& queue = place->second;
   if (is_new) queue.start = event.start;
-  queue.deliveries_max = event.deliveries_max;
-  queue.lock_ns = event.lock_ms * 1'000'000;
+  queue.deliveries_max = bounds().deliveries_max.value_or(event.deliveries_max);
+  queue.lock_ns = bounds().lock_ns.value_or(event.lock_ms * 1'000'000);
   ++queue.leaders;
   bool is_needless = std::exchange(queue.keeper, moment.header.node) == moment.header.node;
   for (auto& [offset, record] : queue.records) {

@@ -32,6 +32,9 @@ class ShareChecks final : public Checker {
   void on(const Moment& moment, const history::ClientStopped& event);
   void on(const Moment& moment, const RecordsLost& lost);
   void on(const Moment& moment, const history::TailStarted& event);
+  void on(const Moment& moment, const EndProposed& end) {
+    ends_.rehearse(end, [&](const history::RunEnded& event) { on(moment, event); });
+  }
   void on(const Moment& moment, const history::RunEnded& event);
 
   // Returns nothing if the run had no share group.

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "model/check/replica_checks.h"
+#include "model/harm/sent_records.h"
 #include "model/stalls/stall_finder.h"
 
 namespace faultline::check {
@@ -46,6 +47,9 @@ CheckSuite::CheckSuite(const Options& options) : options_(options), bus_(options
   client_causes_ = subscribed<ClientCauses>(bus_, options_.setup, *causes_, reach_, transactions_);
   stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *client_causes_);
   make_checkers();
+  std::map<int32_t, std::string> groups;
+  for (const AccountedClient& client : options.clients) groups[client.node] = client.group;
+  records_ = subscribed<SentRecords>(bus_, std::move(groups), options.uncompacted_topics);
   account_ = subscribed<AccountKeeper>(bus_, options.clients);
   logs_ = subscribed<LogEvents>(bus_, bus_, partitions_, is_cluster);
   acked_ = subscribed<PartitionEvents>(bus_, bus_, partitions_, replicas_,
@@ -71,7 +75,10 @@ void CheckSuite::on(const Moment&, const history::NodeCrashed&) {
   crash_overlapped_ |= is_send_under_way() || !transactions_.open_at_leaders().empty();
 }
 
-void CheckSuite::on(const Moment&, const history::FaultInjected& event) {
+void CheckSuite::on(const Moment& moment, const history::FaultInjected& event) {
+  if (event.what.starts_with("clock_"))
+    bus_.publish(moment, ClockWentWrong{reach_.clock_error_ns(event.fault),
+                                        options_.setup.clients.contains(moment.header.node)});
   active_faults_[event.fault] = is_send_under_way();
 }
 
@@ -114,6 +121,12 @@ void CheckSuite::dismiss_deleted(PropertyResult& result) const {
   result.verdict = result.checks > 0 ? Verdict::kHeld : Verdict::kUnknown;
 }
 
+bool CheckSuite::is_undecided() const {
+  bool is_undecided = false;
+  bus_.publish({{.time_ns = now_ns_}, place_}, EndProposed{is_undecided});
+  return is_undecided;
+}
+
 CheckReport CheckSuite::report() {
   CheckReport report = counts_;
   report.offsets_reused = logs_->offsets_reused();
@@ -138,10 +151,14 @@ CheckReport CheckSuite::report() {
     ++report.faults;
     report.faults_overlapping += is_overlapping ? 1 : 0;
   }
-  report.account = account_->close(clients(), partitions_, now_ns_);
+  report.account = account_->close(clients(), partitions_, records_->count(), now_ns_);
+  std::map<std::string, uint64_t> left = stalls_->left_unread(*records_);
+  for (ClientAccount& client : report.account) client.left_unread = left[client.name];
+  report.lag_max_ns = stalls_->lag_max_ns();
   report.stalls = stalls_->stalls();
   report.timeline = stalls_->timeline();
-  judge_run(report);
+  note_doubts(report);
+  decide(report);
   return report;
 }
 
@@ -157,31 +174,24 @@ void CheckSuite::name_nodes(std::string& text) const {
   }
 }
 
-void CheckSuite::judge_run(CheckReport& report) const {
+void CheckSuite::note_doubts(CheckReport& report) const {
   const auto is_violated = [](const PropertyResult& result) {
     return result.verdict == Verdict::kViolated;
   };
   const bool has_violated = std::ranges::any_of(report.properties, is_violated);
   // A fault that destroyed acknowledged records has met them, even between two sends.
   const bool is_overlapped =
-      report.faults_overlapping > 0 || crash_overlapped_ || report.records_lost_permitted > 0;
+      report.faults_overlapping > 0 || crash_overlapped_ || report.harm().lost > 0;
   if (has_ended_ && report.acked == 0)
     report.untested = "no write was acknowledged";
   else if (has_ended_ && report.records_read == 0)
     report.untested = "nothing was read back";
   else if (has_ended_ && options_.faults_expected && !is_overlapped)
     report.untested = "no fault overlapped a write";
-  if (report.malformed_events > 0) {
-    report.why_unknown = "some events could not be read";
-  } else if (!has_ended_) {
-    report.why_unknown = "the run did not come to its end";
-  } else if (is_unread_ && has_violated) {  // otherwise a damaged disk explains it
-    report.why_unknown = history::RunEnded::kUnread;
-  } else {
-    report.why_unknown = report.untested;
-  }
-  report.verdict = report.why_unknown.empty() ? Verdict::kHeld : Verdict::kUnknown;
-  if (has_violated) report.verdict = Verdict::kViolated;
+  if (report.malformed_events > 0) report.doubts.emplace_back("some events could not be read");
+  if (!has_ended_) report.doubts.emplace_back("the run did not come to its end");
+  // Without a violation, a damaged disk explains it.
+  if (is_unread_ && has_violated) report.doubts.emplace_back(history::RunEnded::kUnread);
 }
 
 }  // namespace faultline::check

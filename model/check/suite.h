@@ -27,15 +27,17 @@
 namespace faultline::check {
 
 struct CheckReport {
-  Verdict verdict = Verdict::kUnknown;
-  std::string why_unknown;  // why the verdict is unknown, or would be without violations
-  std::string untested;     // why a complete run has tested no promise of the brokers; or empty
-  std::string rules;        // the key `rules` of the scenario; empty if there is no scenario
+  Verdict verdict = Verdict::kUnknown;  // only decide() sets this and `why_unknown`
+  std::string why_unknown;
+  std::vector<std::string> doubts;  // what keeps the run from proving anything; the gravest first
+  std::string untested;  // why a complete run has tested no promise of the brokers; or empty
+  std::string rules;     // the key `rules` of the scenario; empty if there is no scenario
   std::vector<PropertyResult> properties;
   Account account;            // of the clients that the options name
   std::vector<Stall> stalls;  // the longest first
   Timeline timeline;
-  int64_t settle_ns = 0;  // until.settle
+  int64_t lag_max_ns = 0;  // from the ack of a record to its read
+  int64_t settle_ns = 0;   // until.settle
 
   uint64_t sends = 0;
   uint64_t acked = 0;
@@ -54,7 +56,14 @@ struct CheckReport {
     return result.too_short_ns == 0 ? 0 : (settle_ns + result.too_short_ns) / kSecondNs + 1;
   }
   const PropertyResult* property(std::string_view id) const;
+  Harm harm() const;  // of all clients
+  // Returns whether records or clients were harmed, or had to wait, or the settings permitted harm.
+  bool has_harm() const;
 };
+
+// Sets the verdict from the rest of the report: violated if a property or limit is; otherwise
+// unknown if something could not be decided; otherwise held.
+void decide(CheckReport& report);
 
 // Returns the report as text: the verdict, one line for each property, totals and findings.
 std::string report_text(const CheckReport& report);
@@ -64,6 +73,7 @@ std::string report_json(const CheckReport& report);
 class ClientCauses;
 class ClusterCauses;
 class ReplicaChecks;
+class SentRecords;
 class StallFinder;
 
 class CheckSuite final : public sim::EventObserver {
@@ -90,6 +100,7 @@ class CheckSuite final : public sim::EventObserver {
     int32_t cluster_nodes = 1;  // number of brokers and controllers; they are the first nodes
     Setup setup = {};
     Bounds bounds = {};
+    std::set<std::string> uncompacted_topics = {};
   };
 
   explicit CheckSuite(const Options& options);
@@ -98,6 +109,8 @@ class CheckSuite final : public sim::EventObserver {
   void on_event(const sim::EventView& event) override;
   // Adds a fault that the options do not contain. Call it before the fault begins.
   void expect(const Disturbance& of_controllers, const Disturbance& of_machines);
+  // Returns whether a wait is still within its bound, so that the run should go on.
+  bool is_undecided() const;
   // Returns the report. Call it after the last event.
   CheckReport report();
 
@@ -122,7 +135,7 @@ class CheckSuite final : public sim::EventObserver {
   // Drops violations in a topic that were found after its deletion was requested: they break no
   // promise. A later topic of the same name is not judged either.
   void dismiss_deleted(PropertyResult& result) const;
-  void judge_run(CheckReport& report) const;
+  void note_doubts(CheckReport& report) const;
   // Replaces "node 3" by the node's name, such as "b3".
   void name_nodes(std::string& text) const;
 
@@ -138,6 +151,7 @@ class CheckSuite final : public sim::EventObserver {
   std::vector<std::unique_ptr<Checker>> checkers_;
   ElectionChecks* elections_ = nullptr;  // one of checkers_; only in a cluster
   ReplicaChecks* replicas_ = nullptr;    // one of checkers_; only in a cluster
+  std::unique_ptr<SentRecords> records_;
   std::unique_ptr<AccountKeeper> account_;
   std::unique_ptr<LogEvents> logs_;
   std::unique_ptr<PartitionEvents> acked_;

@@ -126,6 +126,15 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
     return client_waits(setup, "a fuller batch", "linger.ms", setup.linger_ns);
   Cause cause = of_connections(waiting, client);
   if (cause || !waiting.needs_copies) return cause;
+  const history::PartitionDecided& decided = waiting.partition->decided;
+  for (const SeenFault& each : reach_.faults())
+    for (const int32_t follower : decided.in_sync)
+      if (each.what == "link_slow" && each.lasts() && each.is_between(decided.leader, follower))
+        return {Cause::kUnreachable,
+                fmt::format("the link from {} to its follower {} had a fault: link_slow",
+                            causes_.names({decided.leader}), causes_.names({follower})),
+                {},
+                each.event};
   // Kafka's leaders wait for such a follower even after it has left the in-sync replicas.
   for (const SeenFault& each : reach_.faults())
     if (each.what == "disk_death" && each.lasts() && !causes_.is_away(each.node) &&
@@ -294,8 +303,16 @@ Cause ClientCauses::of_fault(const SeenFault& fault, const Waiting& waiting, int
   for (const auto& [node, term] : waiting.partition->terms) {
     const bool is_link = fault.is_between(client, node);
     // A replaced leader that is cut off from its followers takes writes, and never acks them.
-    const bool is_stranded = !setup.writes.empty() && fault.what == "partition" &&
-                             fault.is_between(node, waiting.partition->decided.leader);
+    const bool is_cut_off =
+        fault.what == "partition" && fault.is_between(node, waiting.partition->decided.leader);
+    const bool is_stranded = is_cut_off && waiting.is_write;
+    // It also answers fetches, without records and without an error, until it learns of its
+    // successor.
+    if (is_cut_off && !is_link && !waiting.is_write && waiting.partition->is_replaced(node) &&
+        (fault.lasts() || now_ns_ <= fault.healed_ns + bounds().echo.ns()))
+      return {Cause::kReplacedLeader, fmt::format("{} still fetched from {}, which was cut off and "
+                                                  "did not know that it had been replaced",
+                                                  setup.name, causes_.names({node}))};
     if (!is_link && !is_stranded && fault.node != node) continue;
     if (is_link && fault.lasts() && node == waiting.partition->decided.leader)
       return {Cause::kUnreachable, fmt::format("the link from {} to {} had a fault: {}", setup.name,

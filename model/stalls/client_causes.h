@@ -22,6 +22,7 @@ class ClientCauses : public ClusterReader {
     int64_t since_ns;
     bool needs_copies;
     Offset position;  // of readers
+    bool is_write;
   };
 
   ClientCauses(const Setup& setup, const ClusterCauses& causes, const Reachability& reach,

@@ -51,6 +51,7 @@ struct Setup {
   // The shortest stalls. A limit of the user may lower them.
   int64_t write_stall_ns = kStallMinNs;
   int64_t read_stall_ns = kStallMinNs;
+  int64_t read_lag_ns = kStallMinNs;
 };
 
 }  // namespace faultline::check

@@ -27,6 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"dead-member", "dead consumer"},
     {"open-transaction", "open transaction"},
     {"slow-reader", "slow consumer"},
+    {"replaced-leader", "reader stays with a replaced leader"},
     {"client-waits", "client waits"},
 };
 static_assert(std::size(kCauseNames) == Cause::kClientWaits + 1);
@@ -67,8 +68,8 @@ std::vector<Stall> merge_stalls(std::vector<Stall> stalls) {
     const auto same = std::ranges::find_if(merged, [&](const Stall& longer) {
       const int64_t shared_ns =
           std::min(longer.to_ns(), stall.to_ns()) - std::max(longer.from_ns, stall.from_ns);
-      return longer.activity == stall.activity && longer.cause().kind == stall.cause().kind &&
-             2 * shared_ns >= longer.length_ns;
+      return longer.activity == stall.activity && longer.is_backlog == stall.is_backlog &&
+             longer.cause().kind == stall.cause().kind && 2 * shared_ns >= longer.length_ns;
     });
     if (same == merged.end()) {
       merged.push_back(std::move(stall));
@@ -90,11 +91,12 @@ std::string stalls_json(const std::vector<Stall>& stalls) {
     json += fmt::format(
         R"({}{{"what":"{}","from_ms":{},"ms":{},"cause":"{}","clients":{},"partitions":{},)"
         R"("total_ms":{},"until_faults_end":{},"until_run_ends":{},"refused":{},"in_doubt":{},)"
-        R"("causes":{},"try":{}}})",
+        R"("causes":{},"try":{},"backlog":{}}})",
         json.empty() ? "" : ",", to_string(each.activity), each.from_ns / 1'000'000,
         each.length_ns / 1'000'000, to_string(each.cause().kind), json_list(each.clients),
         json_list(each.partitions), each.total_ns / 1'000'000, each.outlasts_faults,
-        each.is_endless, each.refused, each.in_doubt, json_list(each.causes), json_list(each.sets));
+        each.is_endless, each.refused, each.in_doubt, json_list(each.causes), json_list(each.sets),
+        each.is_backlog);
   return "[" + json + "]";
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stall: a time in which clients waited for writes, reads or commits and got none, with its causes.
+// Stall: a time in which clients waited for writes, reads or commits and got none, or got them
+// late, with its causes.
 #pragma once
 
 #include <set>
@@ -35,6 +36,7 @@ struct Cause {
     kDeadMember,
     kOpenTransaction,
     kSlowReader,
+    kReplacedLeader,
     kClientWaits,
   };
   explicit operator bool() const { return kind != kUnexplained; }
@@ -54,7 +56,7 @@ std::string_view title_of(Cause::Kind kind);   // "no majority of controllers"
 
 struct Stall {
   int64_t to_ns() const { return from_ns + length_ns; }
-  bool is_total() const { return 2 * total_ns > length_ns; }
+  bool is_total() const { return !is_backlog && 2 * total_ns > length_ns; }
   const Cause& cause() const { return causes.front(); }
 
   Activity activity = Activity::kWrites;
@@ -72,6 +74,8 @@ struct Stall {
   std::vector<Cause> causes{};      // at least one; the longest first
   std::string advice{};             // "three dedicated controllers"; may be empty
   std::vector<std::string> sets{};  // that advice, as values of --set
+  // Records still arrived, but late. `length_ns` is the greatest age of a waiting one.
+  bool is_backlog = false;
 };
 
 // Merges the stalls of single clients and partitions that have the same cause at about the same

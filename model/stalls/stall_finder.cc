@@ -82,28 +82,35 @@ void StallFinder::begin(Line* line, int64_t after_ns) {
 
 void StallFinder::end(Line* line, bool is_served) {
   if (line == nullptr || line->since_ns < 0) return;
+  const size_t before = stalls_.size();
   keep(*line, is_served, stalls_);
+  if (stalls_.size() > before && line->backlog.age_ns > 0)
+    line->backlog.stalled_ns = std::max(line->backlog.stalled_ns, stalls_.back().length_ns);
   line->since_ns = -1;
   if (!line->stall.causes.empty() || line->stall.refused_ns != INT64_MAX) line->stall = {};
 }
 
 void StallFinder::keep(const Line& line, bool is_served, std::vector<Stall>& stalls) const {
   const bool is_write = line.activity == Activity::kWrites;
-  const bool is_certain = is_served || (!line.needs_proof && (!is_write || line.pending > 0));
+  const bool is_certain = is_served || (!line.needs_proof && (!is_write || !line.sent_ns.empty()));
   const int64_t to_ns = is_certain ? now_ns_ : line.sign_ns;
   const std::array least_ns{setup_.write_stall_ns, setup_.read_stall_ns, kStallMinNs};
   if (to_ns - line.since_ns < least_ns[static_cast<size_t>(line.activity)]) return;
   if (line.needs_proof && line.stall.causes.empty()) return;
-  Stall& stall = stalls.emplace_back(line.stall);
+  stalls.push_back(stall_of(line, line.stall, line.since_ns, to_ns));
+  stalls.back().is_endless = !is_served && now_ns_ - to_ns < kStallMinNs;
+}
+
+Stall StallFinder::stall_of(const Line& line, Stall stall, int64_t from_ns, int64_t to_ns) const {
   stall.activity = line.activity;
-  stall.from_ns = line.since_ns;
-  stall.length_ns = to_ns - line.since_ns;
+  stall.from_ns = from_ns;
+  stall.length_ns = to_ns - from_ns;
   stall.clients = {line.party->name};
   for (const int32_t node : line.party->clients) stall.members.insert(setup_.clients.at(node).name);
   if (line.partition != nullptr) stall.partitions = {line.partition->name};
-  stall.outlasts_faults = line.since_ns < healed_ns_ && healed_ns_ <= to_ns;
-  stall.is_endless = !is_served && now_ns_ - to_ns < kStallMinNs;
+  stall.outlasts_faults = from_ns < healed_ns_ && healed_ns_ <= to_ns;
   stall.causes = main_causes(stall.causes);
+  return stall;
 }
 
 void StallFinder::note_progress(Activity activity) {
@@ -115,8 +122,10 @@ void StallFinder::note_progress(Activity activity) {
 
 std::vector<Stall> StallFinder::stalls() const {
   std::vector<Stall> stalls = stalls_;
-  for (const Line& line : lines_)
+  for (const Line& line : lines_) {
     if (line.since_ns >= 0) keep(line, /*is_served=*/false, stalls);
+    keep_backlog(line, stalls);
+  }
   stalls = merge_stalls(std::move(stalls));
   for (Stall& stall : stalls) {
     const auto cover = [&](int64_t from_ns, int64_t to_ns) {
@@ -133,10 +142,13 @@ std::vector<Stall> StallFinder::stalls() const {
 std::string StallFinder::wait_since(int64_t time_ns) const {
   for (const size_t number : waiting_) {
     const Line& line = lines_[number];
-    if (line.since_ns < 0 || line.since_ns >= time_ns) continue;
+    if (line.since_ns < 0 || line.since_ns >= time_ns || line.party->has_failed) continue;
     if (line.partition != nullptr && deleted_.contains(line.partition->name.topic)) continue;
+    // A reader without a start position sends no fetch, so no broker can serve it.
+    const auto lacks_start = [](const Cause& each) { return each.setting == "auto.offset.reset"; };
+    if (line.position == 0 && std::ranges::any_of(line.stall.causes, lacks_start)) continue;
     const bool is_certain =
-        !line.needs_proof && (line.activity != Activity::kWrites || line.pending > 0);
+        !line.needs_proof && (line.activity != Activity::kWrites || !line.sent_ns.empty());
     if (!is_certain && line.sign_ns + kSecondNs < now_ns_) continue;
     std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
     if (line.partition != nullptr) text += " in " + line.partition->name.to_string();
@@ -163,6 +175,7 @@ void StallFinder::on(const Moment& moment, const TimePassed&) {
   for (const size_t number : waiting_) {
     Line& line = lines_[number];
     if (line.activity == Activity::kReads) lag += logs_[*line.partition].end - line.position;
+    note_age(line);
     if (now_ns_ - line.since_ns < kLookEveryNs) continue;
     const Cause& cause = waits.emplace_back(&line, cause_of(line)).second;
     if (cause && line.activity == Activity::kWrites)
@@ -183,8 +196,9 @@ Cause StallFinder::cause_of(const Line& line) {
   if (line.partition != nullptr && deleted_.contains(line.partition->name.topic) &&
       line.partition->decided.topic.empty())
     return {Cause::kDenied, line.partition->name.topic + " had been deleted"};
-  ClientCauses::Waiting waiting{line.party->clients, line.partition, line.since_ns,
-                                line.needs_copies, line.position};
+  ClientCauses::Waiting waiting{line.party->clients, line.partition,
+                                line.since_ns,       line.needs_copies,
+                                line.position,       line.activity == Activity::kWrites};
   if (line.activity == Activity::kWrites) return causes_.of_writes(waiting);
   if (line.activity == Activity::kCommits) return causes_.of_commits(waiting);
   waiting.needs_copies = line.position >= logs_[*line.partition].watermark;
@@ -197,7 +211,9 @@ void StallFinder::publish(const Moment& moment, const Line& line, const Cause& c
   constexpr Cause::Kind kOfClients[] = {Cause::kClientWaits, Cause::kPollInterval,
                                         Cause::kDeadMember, Cause::kRebalance, Cause::kDenied};
   // A cause without a setting has no longest duration, so it could hide a bug.
-  const bool is_bounded = !cause.setting.empty() && std::ranges::count(kOfClients, cause.kind) > 0;
+  const bool is_bounded =
+      cause.kind == Cause::kReplacedLeader ||
+      (!cause.setting.empty() && std::ranges::count(kOfClients, cause.kind) > 0);
   const std::vector<int32_t>& clients = line.party->clients;
   constexpr Cause::Kind kOfCluster[] = {Cause::kUnreachable, Cause::kNoQuorum,
                                         Cause::kNoLeader,    Cause::kTooFewInSync,
@@ -215,7 +231,7 @@ void StallFinder::blame(Line& line, Cause cause, int64_t length_ns) {
   std::vector<Cause>& causes = line.stall.causes;
   // A producer whose records have all failed may have no more to send.
   const bool is_idle =
-      line.activity == Activity::kWrites && line.partition != nullptr && line.pending == 0;
+      line.activity == Activity::kWrites && line.partition != nullptr && line.sent_ns.empty();
   if (cause) {
     line.sign_ns = now_ns_;
   } else if (line.needs_proof || is_idle) {
@@ -224,6 +240,10 @@ void StallFinder::blame(Line& line, Cause cause, int64_t length_ns) {
     if (!is_idle) begin(&line);
     return;
   }
+  add_cause(std::move(cause), length_ns, causes);
+}
+
+void StallFinder::add_cause(Cause cause, int64_t length_ns, std::vector<Cause>& causes) {
   auto known = std::ranges::find(causes, cause.text, &Cause::text);
   if (known == causes.end()) known = causes.insert(known, std::move(cause));
   known->length_ns += length_ns;
@@ -231,20 +251,32 @@ void StallFinder::blame(Line& line, Cause cause, int64_t length_ns) {
 
 // --- clients ---
 
+void StallFinder::want(Party& party, int32_t node) const {
+  if (party.wanting.empty()) party.wanted_ns = now_ns_;
+  party.wanting.insert(node);
+}
+
 void StallFinder::on(const Moment& moment, const history::ClientStarted&) {
   Party* const party = party_of(moment.header.node, Activity::kReads);
   if (party == nullptr) return;
-  party->wanting.insert(moment.header.node);
+  want(*party, moment.header.node);
+  party->has_failed = false;
   if (!setup_.clients.at(moment.header.node).writes.empty())
     return begin(line_of(moment, Activity::kWrites));
   for (Line* const line : party->lines)
     if (line->activity == Activity::kReads) advance(*line, 0);
 }
 
-void StallFinder::on(const Moment& moment, const history::ClientStopped&) {
+void StallFinder::on(const Moment& moment, const history::ClientStopped& event) {
   Party* const party = party_of(moment.header.node, Activity::kReads);
   if (party == nullptr) return;
   on(moment, history::NodeCrashed{});
+  const ClientSetup& client = setup_.clients.at(moment.header.node);
+  if (has_failed(event) && !client.is_program && client.writes.empty()) {  // its records still wait
+    on(moment, history::ClientStarted{});
+    party->has_failed = party->wanting.size() == 1;
+    if (party->has_failed) return;
+  }
   party->wanting.erase(moment.header.node);
   if (!party->wanting.empty()) return;
   for (Line* const line : party->lines) end(line, /*is_served=*/false);
@@ -255,8 +287,9 @@ void StallFinder::on(const Moment& moment, const history::NodeCrashed&) {
   if (party == nullptr) return;
   for (Line* const line : party->lines) {
     if (line->activity != Activity::kWrites) continue;
+    note_age(*line);
     end(line, /*is_served=*/false);
-    line->pending = 0;
+    line->sent_ns.clear();
   }
 }
 
@@ -267,7 +300,7 @@ void StallFinder::on(const Moment& moment, const RecordSent& event) {
   if (line == nullptr) return;
   end(&line_of(*line->party, Activity::kWrites, nullptr));
   begin(line);
-  ++line->pending;
+  line->sent_ns.insert(line->sent_ns.end(), now_ns_);
   line->needs_copies = event.send.request.acks == -1;
 }
 
@@ -275,13 +308,16 @@ void StallFinder::on(const Moment& moment, const SendResolved& event) {
   const Send& send = event.send;
   Line* const line = line_of(moment, Activity::kWrites, &cluster().at(send.request));
   if (line == nullptr) return;
-  line->pending = std::max<int64_t>(0, line->pending - 1);
+  note_age(*line);
+  if (const auto sent = line->sent_ns.find(send.invoked.header.time_ns);
+      sent != line->sent_ns.end())
+    line->sent_ns.erase(sent);
   if (send.outcome != SendOutcome::kAcked)
     return refuse(
         moment, *line, send.error,
         send.outcome == SendOutcome::kFailed ? line->stall.refused : line->stall.in_doubt);
   end(line);
-  if (line->pending > 0) begin(line);
+  if (!line->sent_ns.empty()) begin(line);
   note_progress(Activity::kWrites);
   Timeline::Step& step = timeline_.at(now_ns_);
   ++step.acked;
@@ -340,6 +376,7 @@ void StallFinder::grow(const PartitionState& partition, Offset end) {
   Log& log = logs_[partition];
   if (end <= log.end || deleted_.contains(partition.name.topic)) return;
   log.end = end;
+  log.ends.emplace_back(end, now_ns_);
   if (!std::exchange(log.has_readers, true))
     for (const std::string& name : {partition.name.topic, "=" + partition.name.to_string()})
       if (readers_.contains(name))
@@ -353,6 +390,7 @@ void StallFinder::grow(const PartitionState& partition, Offset end) {
 // Only a record that is new to the party ends its wait.
 void StallFinder::advance(Line& line, Offset position) {
   if (position > line.position) {
+    note_age(line);
     line.position = position;
     end(&line);
   }
@@ -362,6 +400,8 @@ void StallFinder::advance(Line& line, Offset position) {
 void StallFinder::on(const Moment&, const TailRemoved& event) {
   Log& log = logs_[cluster().at(event.log.name())];
   log.end = std::min(log.end, event.removed.from);
+  while (log.ends.size() > 1 && log.ends[log.ends.size() - 2].first >= log.end) log.ends.pop_back();
+  if (!log.ends.empty()) log.ends.back().first = log.end;
   for (Line* const line : log.lines) {
     if (line->activity != Activity::kReads || line->position < log.end) continue;
     line->position = log.end;
@@ -375,7 +415,9 @@ void StallFinder::on(const Moment&, const history::OperationAsked& event) {
   deleted_.insert(event.topic);
   for (const PartitionState& partition : cluster().partitions_of(event.topic)) {
     logs_[partition].end = 0;
-    for (Line* const line : logs_[partition].lines) end(line);
+    logs_[partition].ends.clear();
+    for (Line* const line : logs_[partition].lines)
+      if (line->sent_ns.empty()) end(line);
   }
 }
 
@@ -388,7 +430,7 @@ void StallFinder::on(const Moment& moment, const history::GroupAssigned& event) 
   if (std::ranges::count(group.clients, node) == 0) group.clients.push_back(node);
   Party* const before = std::exchange(by_node_[node][1], &group);
   if (before != &group) before->wanting.erase(node);
-  group.wanting.insert(node);
+  want(group, node);
   for (const auto& each : event.partitions)
     line_of(group, Activity::kReads, &cluster().at(each)).needs_proof =
         setup_.clients.at(node).is_program;
@@ -399,7 +441,7 @@ void StallFinder::on(const Moment& moment, const history::FetchSent& event) {
   if (party == nullptr) return;
   const PartitionState& partition = cluster().at(event);
   if (setup_.clients.at(moment.header.node).is_program) {
-    party->wanting.insert(moment.header.node);
+    want(*party, moment.header.node);
     line_of(*party, Activity::kReads, &partition);
   }
   read(moment, partition, std::min(event.offset, logs_[partition].end));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // StallFinder: follows what each producer and group waits for in each partition. Twice a second it
-// asks for the cause of each wait, and it keeps those waits that become long.
+// asks for the cause of each wait, and it keeps those waits that become long. While records
+// still trickle in, a wait is the age of the oldest waiting record (backlogs.cc).
 #pragma once
 
 #include <array>
@@ -14,6 +15,8 @@
 #include "model/state/by_partition.h"
 
 namespace faultline::check {
+
+class SentRecords;
 
 class StallFinder : public ClusterReader {
  public:
@@ -55,6 +58,10 @@ class StallFinder : public ClusterReader {
   std::vector<Stall> stalls() const;
   // Describes a wait that began before this time and still lasts. Returns "" if there is none.
   std::string wait_since(int64_t time_ns) const;
+  // Returns the records that readers have left while they were far behind, by their first client.
+  std::map<std::string, uint64_t> left_unread(const SentRecords& records) const;
+  // Returns the longest time so far between the ack of a record and its read.
+  int64_t lag_max_ns() const { return lag_max_ns_; }
   const Timeline& timeline() const { return timeline_; }
 
  private:
@@ -68,6 +75,16 @@ class StallFinder : public ClusterReader {
     bool has_committed = false;
     std::vector<Line*> lines{};
     std::vector<Line*> other_lines{};  // those without a partition
+    int64_t wanted_ns = 0;             // since when `wanting` has not been empty
+    bool has_failed = false;           // an error has ended its last client
+  };
+  // A time in which the oldest waiting record of a line was always old.
+  struct Backlog {
+    int64_t from_ns = 0;
+    int64_t age_ns = 0;      // the greatest, of a record that waited since from_ns
+    int64_t stalled_ns = 0;  // the longest stall meanwhile
+    int64_t inherited = 0;   // records from before its readers had started
+    std::vector<Cause> causes{};
   };
   // One activity of a party in one partition, or in none.
   struct Line {
@@ -77,18 +94,20 @@ class StallFinder : public ClusterReader {
     // It is not certain that the party waits, so only the time that has a cause counts.
     bool needs_proof = false;
     bool needs_copies = false;
-    int64_t pending = 0;    // sends
     Offset position = 0;    // after the newest record that has been read
     int64_t since_ns = -1;  // -1: it does not wait
     int64_t sign_ns = 0;    // when it was last known to wait
     size_t number = 0;
-    bool is_listed = false;  // in waiting_
-    Stall stall{};           // the causes and refusals of this wait
+    bool is_listed = false;            // in waiting_
+    Stall stall{};                     // the causes and refusals of this wait
+    std::multiset<int64_t> sent_ns{};  // of the pending sends
+    Backlog backlog{};
   };
   struct Log {
     Offset end = 0;  // of the acked records
     Offset watermark = 0;
-    bool has_readers = false;  // those of the setup have their lines
+    std::vector<std::pair<Offset, int64_t>> ends;  // each value of `end`, with its time
+    bool has_readers = false;                      // those of the setup have their lines
     std::vector<Line*> lines;
   };
 
@@ -107,14 +126,22 @@ class StallFinder : public ClusterReader {
   void publish(const Moment& moment, const Line& line, const Cause& cause, int64_t length_ns) const;
   void blame(Line& line, Cause cause, int64_t length_ns);
 
+  static void add_cause(Cause cause, int64_t length_ns, std::vector<Cause>& causes);
+  Stall stall_of(const Line& line, Stall stall, int64_t from_ns, int64_t to_ns) const;
+  void want(Party& party, int32_t node) const;
+  int64_t age_of(const Line& line) const;
+  int64_t least_age_ns(const Line& line) const;
+  void note_age(Line& line);
+  void keep_backlog(const Line& line, std::vector<Stall>& stalls) const;
+
   const EventBus& bus_;
   const Setup& setup_;
   ClientCauses& causes_;
   std::map<std::string, Party> parties_;                // by name
   IndexedMap<int32_t, std::array<Party*, 2>> by_node_;  // as a writer, and as a reader
   std::deque<Line> lines_;
-  ByPartition<Log> logs_;
-  std::vector<size_t> waiting_;  // the lines that have waited since the last look
+  mutable ByPartition<Log> logs_;  // a look-up adds a missing entry
+  std::vector<size_t> waiting_;    // the lines that have waited since the last look
   std::map<std::string, std::set<int32_t>>
       readers_;                    // by topic, or by assigned partition after "="
   std::set<std::string> deleted_;  // topics
@@ -124,6 +151,7 @@ class StallFinder : public ClusterReader {
   std::array<std::vector<std::pair<int64_t, int64_t>>, 3> gaps_;
   Timeline timeline_;
   int64_t now_ns_ = 0;
+  int64_t lag_max_ns_ = 0;
   int64_t looked_ns_ = 0;
   int64_t tail_ns_ = -1;
   int64_t fault_ended_ns_ = -1;

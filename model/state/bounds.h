@@ -4,6 +4,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -56,6 +58,16 @@ struct Bounds {
   std::vector<std::string> demanded_errors{};  // parts of the errors that the settings demand
   std::set<int32_t> impatient{};   // producers that give up sooner than a request may take
   std::set<int32_t> unobserved{};  // clients for which a run cannot see each cause of a stall
+  // Limits that checkers must not take from the broker that they judge. A program sets its own.
+  std::map<int32_t, int64_t> transaction_timeouts_ns{};  // by client
+  std::optional<int16_t> deliveries_max{};               // of a share group
+  std::optional<int64_t> lock_ns{};
+  // If only some topics permit unclean elections: these.
+  std::set<std::string> unclean_topics{};
+
+  bool may_be_unclean(const std::string& topic) const {
+    return unclean_topics.empty() || unclean_topics.contains(topic);
+  }
 };
 
 }  // namespace faultline::check

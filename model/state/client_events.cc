@@ -109,7 +109,6 @@ void ClientEvents::on(const Moment& moment, const history::Polled& event) {
     pass_over(log, record.offset, reader);
     bus_.publish(moment, RecordClaimed{log, claim});
     bus_.publish(moment, RecordRead{log, reader, claim});
-    if (claim.contradicts) bus_.publish(moment, RecordReplaced{log, reader, claim});
     settle(log, claim);
     if (claim.slot != nullptr) {
       claim.slot->read = moment.header.id;
@@ -225,7 +224,6 @@ void ClientEvents::settle(const PartitionHistory& log, const Claim& claim) {
   claim.slot->digest = claim.digest;
   if (!claim.is_in_current_incarnation || claim.send == nullptr) return;
   clients_.place(*claim.send, claim.offset, log.incarnation());
-  claim.send->more_copies += claim.is_second_copy ? 1 : 0;
 }
 
 }  // namespace faultline::check

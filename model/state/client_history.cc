@@ -24,21 +24,6 @@ static bool has_given_up(const PartitionHistory& log, const ReaderHistory& reade
              [&](const auto& range) { return range.first <= offset && offset < range.second; });
 }
 
-uint64_t unseen_records(const PartitionHistory& log, const ReaderHistory& reader,
-                        const history::ReadThrough& read) {
-  const Offset visible_from = std::max(read.start_offset, log.compacted_end());
-  const Offset end =
-      std::min(std::max(read.end_offset, log.stored_end), log.end_offset() + kStepMax);
-  uint64_t count = 0;
-  for (Offset offset = log.start_offset(); offset < end; ++offset) {
-    if (offset >= visible_from && offset < read.end_offset && !has_given_up(log, reader, offset))
-      continue;
-    const Slot* slot = log.slot_at(offset);
-    count += slot == nullptr || !slot->has_digest ? 1 : 0;
-  }
-  return count;
-}
-
 std::vector<Offset> unmet_acks(const PartitionHistory& log, const ReaderHistory& reader,
                                const history::ReadThrough& read) {
   std::vector<Offset> unmet;

@@ -33,8 +33,7 @@ struct Send {
 
   std::string to_string() const;  // "record 7 of producer 2"
   SendOutcome outcome = SendOutcome::kPending;
-  uint32_t more_copies = 0;  // copies of its record in the log, besides the first
-  std::string_view error;    // why it failed, or was given up
+  std::string_view error;  // why it failed, or was given up
   EventId resolved = 0;
   Offset placed_at = -1;   // where its record was last seen
   uint32_t placed_in = 0;  // incarnation of the log in which it was seen
@@ -62,11 +61,6 @@ struct ReaderHistory {
 // they were acked before it asked for the end.
 std::vector<Offset> unmet_acks(const PartitionHistory& log, const ReaderHistory& reader,
                                const history::ReadThrough& read);
-
-// Returns how many offsets hold, or held, a record that no ack and no read has identified, and that
-// this reader could not see: deleted, compacted, not committed yet, or not sent in time.
-uint64_t unseen_records(const PartitionHistory& log, const ReaderHistory& reader,
-                        const history::ReadThrough& read);
 
 // Names the record with this digest in messages. `send` may be null.
 std::string record_text(const Send* send, uint64_t digest);

@@ -14,6 +14,7 @@ struct Disturbance {
   uint32_t fault = 0;  // number in the plan
   std::vector<int32_t> nodes;
   std::vector<std::pair<int32_t, int32_t>> links;  // the lower number first
+  int64_t clock_error_ns = 0;  // the most by which it makes the clock of its node wrong
 };
 
 // What the checkers of L3 and L4 must know of a run before it begins.

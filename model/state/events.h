@@ -121,6 +121,12 @@ struct PartitionDeleted {
 
 // --- clients ---
 
+// Returns whether an error has ended a simulated client.
+inline bool has_failed(const history::ClientStopped& event) {
+  return !event.reason.empty() && event.reason != history::ClientStopped::kTimeIsUp &&
+         event.reason != history::ClientStopped::kAsked;
+}
+
 struct RecordSent {
   const PartitionHistory& log;
   const Send& send;
@@ -141,12 +147,6 @@ struct RecordAcked {
 };
 // A record of a poll was read. The reader's position is still before it.
 struct RecordRead {
-  const PartitionHistory& log;
-  const ReaderHistory& reader;
-  const Claim& claim;
-};
-// A reader found another record at an offset than the one that was acked or read there before.
-struct RecordReplaced {
   const PartitionHistory& log;
   const ReaderHistory& reader;
   const Claim& claim;
@@ -186,6 +186,15 @@ struct Recovering {
 
 // --- the run ---
 
+// A fault has made the clock of the event's node wrong by at most this much more.
+struct ClockWentWrong {
+  int64_t by_ns;
+  bool is_of_client;
+};
+// The run could end now. A checker for which that would be too early sets `is_undecided`.
+struct EndProposed {
+  bool& is_undecided;
+};
 // The run has reached its end, and the histories are complete.
 struct HistoriesClosed {};
 
@@ -197,7 +206,7 @@ using DerivedEvents = EventTypes<
     InPartition<history::RecordsDropped>, InPartition<history::OldTimestamp>,
     InPartition<history::PassedOver>, InPartition<history::Unreadable>, TailRemoved, RecordsLost,
     PartitionDeleted, RecordSent, SendResolved, RecordClaimed, RecordAcked, RecordRead,
-    RecordReplaced, ByReader<history::FetchSent>, ByReader<history::ReadThrough>,
-    ByReader<history::OffsetFound>, ReaderPolled, HistoriesClosed, HeldBack, Recovering>;
+    ByReader<history::FetchSent>, ByReader<history::ReadThrough>, ByReader<history::OffsetFound>,
+    ReaderPolled, ClockWentWrong, EndProposed, HistoriesClosed, HeldBack, Recovering>;
 
 }  // namespace faultline::check

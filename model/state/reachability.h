@@ -62,6 +62,11 @@ class Reachability : public ClusterReader {
   int64_t unanswered_until(int32_t client, int32_t node) const;
   // Returns until when any node may wait on a connection that is dead without its knowledge.
   int64_t unnoticed_until() const { return unnoticed_ns_; }
+  // Returns by how much a fault of a clock makes it wrong; INT64_MAX if the fault was not planned.
+  int64_t clock_error_ns(uint32_t fault) const {
+    const auto found = std::ranges::find(disturbances_, fault, &Disturbance::fault);
+    return found == disturbances_.end() ? INT64_MAX : found->clock_error_ns;
+  }
   // Returns how long a request on such a connection takes to fail; 0 if there has been none.
   int64_t dead_connection_ns() const;
 

@@ -111,6 +111,12 @@ std::string any_name(std::string_view key) {
 
 Json value_of(const metadata::ConfigDef& def) {
   using enum metadata::ConfigType;
+  // The parser accepts other values for these, but no broker would create the topic.
+  if (def.name == "remote.storage.enable") return false;
+  if (def.name.ends_with(".throttled.replicas"))
+    return any_of<std::string>({"*", "0:1", "0:2,1:1"});
+  if (def.name.ends_with("min.compaction.lag.ms")) return between({1000, 30'000});
+  if (def.name.ends_with("max.compaction.lag.ms")) return between({30'000, 600'000});
   if (def.type == kBoolean) return one_in(2);
   if (def.type == kDouble) return below(100) / 100.0;
   if (!def.values.empty()) {

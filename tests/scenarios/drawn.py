@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs scenarios with drawn, legal settings, and fails if one breaks a promise or crashes. Keeps those in the folder --keep."""
+"""Runs scenarios with drawn, legal settings, and fails if one breaks a promise, crashes, or reports other harm than a
+recount of its clients' events. Also counts the undecided runs. Keeps the failures in the folder --keep."""
 
 import argparse
 import collections
@@ -11,21 +12,40 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from recount import recount
+
 FINE = ("held", "unknown")
+
+
+def miscounted(faultline: pathlib.Path, file: pathlib.Path, harm: dict[str, int]) -> str:
+    """Returns the counts of the recorded run that the recount contradicts."""
+    recorded = file.with_suffix(".flrun")
+    events = subprocess.run([faultline, "events", recorded, "--kind", "client", "--json"], capture_output=True, text=True, check=False)
+    assert events.returncode == 0 or "has no events of kind" in events.stderr, events.stderr
+    recorded.unlink()
+    is_compacted = any(word in file.read_text(encoding="utf-8") for word in ('compact"', "compact,"))
+    return "; ".join(f"{kind} is {harm[kind]}, not {least} to {most}" for kind, (least, most) in recount(events.stdout.splitlines(), is_compacted).items()
+                     if not least <= harm[kind] <= most)
 
 
 def play(faultline: pathlib.Path, file: pathlib.Path) -> tuple[str, str]:
     """Returns the verdict, or the rule that was broken first, and the details."""
     try:
-        done = subprocess.run([faultline, "run", file, "--json"], capture_output=True, text=True, check=False, timeout=120)
+        done = subprocess.run([faultline, "run", file, "--json", "--out", file.with_suffix(".flrun")],
+                              capture_output=True, text=True, check=False, timeout=120)
     except subprocess.TimeoutExpired:
         return "timeout", ""
     if done.returncode not in (0, 1, 2):
         return "crash", done.stderr[-300:]
-    report = json.loads(done.stdout)["report"]
+    run = json.loads(done.stdout)
+    if wrong := miscounted(faultline, file, run["harm"]):
+        return "miscounted", wrong
+    report = run["report"]
     broken = [finding for each in report["properties"] for finding in each["findings"] if finding["kind"] == "violation"]
     if not broken:
-        return report["verdict"], ""
+        return report["verdict"], report["why_unknown"]
     first = min(broken, key=lambda finding: finding["detected_ns"])
     return first["rule_id"], first["observed"]
 
@@ -40,6 +60,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         folder = options.keep or pathlib.Path(scratch)
         folder.mkdir(parents=True, exist_ok=True)
+        reasons: list[str] = []
 
         def draw_and_play(seed: int) -> str:
             file = folder / f"{seed}.json"
@@ -47,12 +68,16 @@ def main() -> int:
             outcome, details = play(options.programs / "faultline", file)
             if outcome in FINE:
                 file.unlink()
+                reasons.append(details)
             else:
                 print(f"{seed}: {outcome}: {details}", flush=True)
             return outcome
 
         counts = collections.Counter(pool.map(draw_and_play, range(first, last + 1)))
-    print(", ".join(f"{count} {outcome}" for outcome, count in counts.most_common()))
+    alarms = sum(count for outcome, count in counts.items() if outcome not in (*FINE, "miscounted"))
+    print(f"{counts.total()} runs: {alarms} alarms or crashes, {counts['unknown']} undecided, {counts['miscounted']} contradicted by the recount")
+    for reason, count in collections.Counter(filter(None, reasons)).most_common():
+        print(f"{count:6} undecided: {reason}")
     return 0 if set(counts) <= set(FINE) and counts["held"] > 0 else 1
 
 

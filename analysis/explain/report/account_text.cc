@@ -28,6 +28,10 @@ std::string producer_line(const check::ClientAccount& client) {
   if (client.in_doubt > 0) text += fmt::format(", {} in doubt", grouped(client.in_doubt));
   text += fmt::format(", {} lost", grouped(client.lost));
   if (client.doubled > 0) text += fmt::format(", {} doubled", grouped(client.doubled));
+  if (client.processed_twice > 0)
+    text += fmt::format(", {} inputs processed twice", grouped(client.processed_twice));
+  if (client.aborted_but_read > 0)
+    text += fmt::format(", {} aborted but read", grouped(client.aborted_but_read));
   if (client.out_of_order > 0)
     text += fmt::format(", {} out of order", grouped(client.out_of_order));
   if (client.sent_again > 0)
@@ -87,7 +91,8 @@ void add_client(const check::ClientAccount& one, check::ClientAccount& sum) {
   using Client = check::ClientAccount;
   for (const auto count :
        {&Client::sent, &Client::acked, &Client::in_doubt, &Client::lost, &Client::doubled,
-        &Client::out_of_order, &Client::read, &Client::skipped, &Client::read_again})
+        &Client::processed_twice, &Client::aborted_but_read, &Client::out_of_order, &Client::read,
+        &Client::skipped, &Client::read_again})
     sum.*count += one.*count;
   for (const auto time :
        {&Client::latency_p50_ns, &Client::latency_p99_ns, &Client::latency_max_ns})

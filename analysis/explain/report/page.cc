@@ -304,7 +304,7 @@ Json about_json(const PageInput& input) {
                               {"to", stall.to_ns()},
                               {"what", stall_text(stall)},
                               {"because", cause_text(stall)}});
-  json["lost"] = lost_records(report);
+  json["lost"] = report.harm().lost;
   json["story"] = story_json(input);
   json["kinds"] = Json::array();
   for (const sim::TypeInfo& type : input.run.types)

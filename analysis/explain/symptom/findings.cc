@@ -204,7 +204,7 @@ Result<why::ExplainOptions> to_explain(const sim::RunFile& run, const Symptom& s
     return fail(ErrorCode::kInvalidArgument,
                 "the run does not show this symptom: " + to_string(symptom));
   why::ExplainOptions options;
-  options.wants_stall = symptom.is_any_stall;
+  options.wants_stall = symptom.is_any_stall || all.front().is_backlog;
   if (options.wants_stall) return options;
   options.finding = worst_case(run, scenario, report, symptom, all.front());
   options.symptom =

@@ -112,13 +112,26 @@ Observation waited(const Symptom& symptom, const check::ClientAccount& client, I
   return felt;
 }
 
+// Returns the client's longest backlog.
+Observation lagged(const Symptom& symptom, const check::ClientAccount& client,
+                   const check::CheckReport& report) {
+  for (const check::Stall& stall : report.stalls)
+    if (stall.is_backlog && stall.members.contains(client.name) &&
+        (symptom.topic.empty() ||
+         std::ranges::count(stall.partitions, symptom.topic, &TopicPartition::topic) > 0))
+      return {
+          client.name, static_cast<uint64_t>(stall.length_ns), Duration{stall.length_ns}, {}, true};
+  return {};
+}
+
 uint64_t count_of(Word word, const check::ClientAccount& client) {
   switch (word) {
     case Word::kLost: return client.lost;
-    case Word::kDuplicated: return std::max(client.doubled + client.sent_again, client.read_again);
+    case Word::kDuplicated:
+      return std::max(client.harm().doubled + client.processed_twice, client.read_again);
     case Word::kSkipped: return client.skipped;
     case Word::kWentBack: return client.read_again;
-    case Word::kRefused: return client.refused_count() + client.in_doubt;
+    case Word::kRefused: return client.harm().refused;
     case Word::kOutOfOrder: return client.out_of_order;
     case Word::kStuck:
     case Word::kSlow: return 0;  // a length, not a count
@@ -188,6 +201,7 @@ std::vector<Observation> felt(const Symptom& symptom, const check::CheckReport& 
     if (!symptom.who.empty() && client.name != symptom.who) continue;
     if (is_wait(symptom.word)) {
       Observation wait = waited(symptom, client, course.healed);
+      if (symptom.word == Word::kSlow && wait.count == 0) wait = lagged(symptom, client, report);
       if (wait.count > 0) all.push_back(std::move(wait));
       continue;
     }

@@ -51,6 +51,7 @@ struct Observation {
   // runs with different rates comparable.
   Duration span;
   std::string where;  // the partition it waited for while others made progress
+  bool is_backlog = false;
 };
 
 inline constexpr Duration kSlowMin = {check::kStallMinNs};

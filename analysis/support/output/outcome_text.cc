@@ -25,7 +25,7 @@ OutcomeLine lost_line(const check::CheckReport& report) {
   const std::string acked =
       fmt::format("{} acknowledged record{}", grouped(report.acked), report.acked == 1 ? "" : "s");
   const bool is_violated = report.verdict == check::Verdict::kViolated;
-  if (const uint64_t lost = lost_records(report); lost > 0)
+  if (const uint64_t lost = report.harm().lost; lost > 0)
     return {kLost, fmt::format("{} of {}", grouped(lost), acked),
             is_violated ? Mood::kBad : Mood::kWarning};
   if (report.acked == 0) return {kLost, "nothing: no record was acknowledged", Mood::kPlain};
@@ -35,6 +35,11 @@ OutcomeLine lost_line(const check::CheckReport& report) {
 
 // Explains why a loss broke no promise.
 std::string why_none_broken(const check::CheckReport& report) {
+  uint64_t explained = report.records_lost_permitted;
+  for (const check::ClientAccount& client : report.account) explained += client.lost_with_acks_0;
+  if (const uint64_t lost = report.harm().lost; lost > explained)
+    return fmt::format("{} of the losses {} unexplained", grouped(lost - explained),
+                       lost - explained == 1 ? "is" : "are");
   if (report.records_lost_permitted == 0) return "acks=0 promises nothing";
   // The checker of S1 counts the acks that promised an fsync.
   const check::PropertyResult* durable = report.property("S1");
@@ -62,16 +67,17 @@ OutcomeLine promises_line(const check::CheckReport& report) {
     return {kPromises, broken_text(report), Mood::kBad};
   if (report.verdict == check::Verdict::kUnknown)
     return {kPromises, "not tested: " + report.why_unknown, Mood::kWarning};
-  if (!report.untested.empty() && lost_records(report) == 0)
-    return {kPromises,
-            fmt::format("kept by the programs; those of the brokers were not tested: {}",
-                        report.untested),
-            Mood::kGood};
-  if (lost_records(report) == 0 && !report.stalls.empty() && report.property("A2") == nullptr)
-    return {kPromises,
-            "kept; to limit stalls, set expect.write_silence_max or expect.read_silence_max"};
-  if (lost_records(report) == 0) return {kPromises, "kept", Mood::kGood};
-  return {kPromises, "none broken: " + why_none_broken(report), Mood::kPlain};
+  if (report.harm().lost > 0) return {kPromises, "none broken: " + why_none_broken(report)};
+  std::string text = report.has_harm() ? "none broken" : "kept";
+  if (!report.untested.empty())
+    text += " by the programs; those of the brokers were not tested: " + report.untested;
+  else if (!report.stalls.empty() && report.property("A2") == nullptr)
+    text += "; to limit stalls, set expect.write_silence_max or expect.read_lag_max";
+  return {kPromises, text, Mood::kGood};
+}
+
+bool has_harm(const RunCounts& counts) {
+  return counts.lost > 0 || counts.runs_with_stall > 0 || counts.runs_with_harm > 0;
 }
 
 OutcomeLine promises_line(const RunCounts& counts) {
@@ -79,11 +85,10 @@ OutcomeLine promises_line(const RunCounts& counts) {
   std::string text =
       counts.violated > 0
           ? fmt::format("broken in {} of {}", grouped(counts.violated), runs_text(counts.runs))
-          : fmt::format("{} in {}", counts.lost > 0 ? "none broken" : "kept",
+          : fmt::format("{} in {}", has_harm(counts) ? "none broken" : "kept",
                         runs_text(counts.held));
   if (counts.unknown > 0) text += fmt::format(", not tested in {}", grouped(counts.unknown));
-  const Mood unbroken = counts.lost > 0 ? Mood::kPlain : Mood::kGood;
-  return {kPromises, std::move(text), counts.violated > 0 ? Mood::kBad : unbroken};
+  return {kPromises, std::move(text), counts.violated > 0 ? Mood::kBad : Mood::kGood};
 }
 
 void withhold_praise(OutcomeLines& lines) {
@@ -103,9 +108,11 @@ std::string switched_off_text(const check::CheckReport& report) {
   return text;
 }
 
-// Returns what Kafka permits, skipped records, and the properties for which the run was too short.
+// Returns what Kafka permits, and the properties that were not checked to the end.
 OutcomeLines remarks_on(const check::CheckReport& report) {
   OutcomeLines lines;
+  if (const std::string off = switched_off_text(report); !off.empty())
+    lines.push_back({"WARNING", off, Mood::kWarning});
   std::set<std::string> permissions;
   std::vector<std::string_view> untested;
   int64_t needed_s = 0;
@@ -116,13 +123,6 @@ OutcomeLines remarks_on(const check::CheckReport& report) {
     needed_s = std::max(needed_s, report.settle_needed_s(result));
   }
   for (const std::string& each : permissions) lines.push_back({"PERMITTED", each, Mood::kWarning});
-  const auto skipper = std::ranges::max_element(report.account, {}, &check::ClientAccount::skipped);
-  if (skipper != report.account.end() && skipper->skipped > 0 && lost_records(report) == 0)
-    lines.push_back(
-        {"WARNING",
-         fmt::format("{} skipped {} of the records; `faultline why --symptom skipped` explains it",
-                     skipper->name, grouped(skipper->skipped)),
-         Mood::kWarning});
   if (!untested.empty())
     lines.push_back(
         {"WARNING", fmt::format("not tested: \"{}\"; these settings need --set until.settle={}s",
@@ -151,20 +151,20 @@ std::string_view to_string(Mood mood) {
   return "";
 }
 
-uint64_t lost_records(const check::CheckReport& report) {
-  uint64_t lost = 0;
-  for (const check::ClientAccount& client : report.account) lost += client.lost;
-  return std::max(lost, report.records_lost_permitted);
+std::set<std::string> remarks_of(const check::CheckReport& report) {
+  std::set<std::string> remarks;
+  for (const OutcomeLine& line : remarks_on(report))
+    remarks.insert(fmt::format("{} {}", line.label, line.text));
+  return remarks;
 }
 
 OutcomeLines outcome_of(const check::CheckReport& report) {
   OutcomeLines lines;
   if (report.sends > 0 || report.acked > 0) lines.push_back(lost_line(report));
   std::ranges::move(stall_lines(report), std::back_inserter(lines));
+  std::ranges::move(harm_lines(report), std::back_inserter(lines));
   lines.push_back(promises_line(report));
-  if (!report.stalls.empty()) withhold_praise(lines);
-  if (const std::string off = switched_off_text(report); !off.empty())
-    lines.push_back({"WARNING", off, Mood::kWarning});
+  if (report.has_harm()) withhold_praise(lines);
   std::ranges::move(remarks_on(report), std::back_inserter(lines));
   std::vector<std::string> idle;
   for (const check::ClientAccount& client : report.account)
@@ -198,8 +198,14 @@ OutcomeLines outcome_of(const RunCounts& counts) {
   }
   OutcomeLines lines{std::move(lost)};
   std::ranges::move(stall_lines(counts), std::back_inserter(lines));
+  std::ranges::move(harm_lines(counts), std::back_inserter(lines));
   lines.push_back(promises_line(counts));
-  if (counts.runs_with_stall > 0) withhold_praise(lines);
+  if (has_harm(counts)) withhold_praise(lines);
+  for (const auto& [remark, runs] : counts.remarks)
+    lines.push_back({remark.starts_with("PERMITTED") ? "PERMITTED" : "WARNING",
+                     fmt::format("{}, in {} of {}", remark.substr(remark.find(' ') + 1),
+                                 grouped(runs), runs_text(counts.runs)),
+                     Mood::kWarning});
   if (counts.runs_with_idle > 0)
     lines.emplace_back(idle_line(counts.idle_clients)).text +=
         fmt::format(", in {} of {}", grouped(counts.runs_with_idle), runs_text(counts.runs));

@@ -13,7 +13,7 @@
 
 namespace faultline::report {
 
-// In ascending order of importance. Invariant: if anything was lost or stalled, no line is kGood.
+// In ascending order of importance. Invariant: if there was any harm, no line is kGood.
 enum class Mood : uint8_t { kPlain, kGood, kWarning, kBad };
 std::string_view to_string(Mood mood);  // "", "good", "warn" or "bad", for style sheets
 
@@ -57,11 +57,17 @@ struct RunCounts {
   uint64_t worst_seed = 0;
   uint64_t runs_with_stall = 0;
   std::map<std::string, std::vector<uint64_t>> stalled_seeds{};  // by cause
+  check::Harm harm{};                                            // its sums; `lost` is above
+  check::Harm runs_with_kind{};                                  // how many runs had each kind
+  uint64_t runs_with_harm = 0;
+  std::map<std::string, uint64_t> remarks{};  // see remarks_of(), with the number of runs
 };
 
-// Returns how many acked records the clients have lost, according to their accounts or to the
-// checkers, whichever is more.
-uint64_t lost_records(const check::CheckReport& report);
+// Returns a line for each kind of harm that has occurred, except for losses and stalls.
+OutcomeLines harm_lines(const check::CheckReport& report);
+OutcomeLines harm_lines(const RunCounts& counts);
+// Returns the lines PERMITTED and WARNING that a campaign counts, each as "LABEL text".
+std::set<std::string> remarks_of(const check::CheckReport& report);
 
 // Returns the line STALLED for the worst stalls, with the lines "because" and "try".
 OutcomeLines stall_lines(const check::CheckReport& report);

@@ -20,7 +20,7 @@ using check::Stall;
 constexpr std::string_view kStalled = "STALLED";
 
 OutcomeLine never_stalled() {
-  return {kStalled, "never for " + check::length_text(check::kStallMinNs)};
+  return {kStalled, "no wait of " + check::length_text(check::kStallMinNs) + " or more"};
 }
 
 std::string advice_text(const Stall& stall) {
@@ -65,11 +65,12 @@ std::string stall_text(const Stall& stall) {
     text += fmt::format(" in {} partitions", grouped(stall.partitions.size()));
   if (is_total && stall.length_ns - stall.total_ns > check::kSecondNs)
     text += fmt::format(" for {}, some", check::length_text(stall.total_ns));
-  text += fmt::format(" for {}, from {}.{} s", check::length_text(stall.length_ns),
-                      stall.from_ns / check::kSecondNs, stall.from_ns / 100'000'000 % 10);
+  text += fmt::format(" {} {}, from {}.{} s", stall.is_backlog ? "were late by up to" : "for",
+                      check::length_text(stall.length_ns), stall.from_ns / check::kSecondNs,
+                      stall.from_ns / 100'000'000 % 10);
   if (stall.is_endless)
     text += " until the end";
-  else if (stall.outlasts_faults)
+  else if (stall.outlasts_faults && !stall.is_backlog)
     text += " until the run healed all faults (until.time)";
   if (stall.refused > 0)
     text +=

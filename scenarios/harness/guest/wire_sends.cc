@@ -125,8 +125,7 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
                                                      .promises_order = is_idempotent});
       note_age(batch.partition, record->timestamp_in(*view), producer, send);
       // After an abort, a program has to send the records of a transaction again.
-      if (!view->is_transactional())
-        note_content(batch.partition.topic, *view, *record, producer, send);
+      if (!view->is_transactional()) note_content(batch.partition.topic, *record, producer, send);
     }
     known->second.connection = exchange.connection;
     batch.records.push_back(known->second.sent);
@@ -142,19 +141,15 @@ int64_t WireSends::give_up_time(const Exchange& exchange, const wire::BatchView&
   return is_known && expiring_.contains(exchange.connection) ? given_up_ms : INT64_MAX;
 }
 
-void WireSends::note_content(const std::string& topic, const wire::BatchView& batch,
-                             const wire::RecordView& record, uint64_t producer, EventId send) {
+void WireSends::note_content(const std::string& topic, const wire::RecordView& record,
+                             uint64_t producer, EventId send) {
   const uint64_t key = record.key ? hash64(*record.key, 1) : 0;
   const uint64_t value = record.value ? hash64(*record.value, key) : key;
   SentContent& content = contents_[hash64(as_bytes(topic), value)];
-  const int64_t timestamp_ms = std::exchange(content.timestamp_ms, record.timestamp_in(batch));
-  const std::pair before = std::exchange(
-      content.producer, std::pair(batch.producer_id(), int32_t{batch.producer_epoch()}));
   if (content.first == 0) {
     content.first = send;
     return;
   }
-  if (content.producer != before && content.timestamp_ms == timestamp_ms) return;
   std::string text;
   if (content.more++ == 0)
     text = record.key ? fmt::format("key {}, value {}", shown(record.key), shown(record.value))

@@ -26,10 +26,6 @@ namespace faultline::scenarios {
 struct SentContent {
   EventId first = 0;  // the event of the first record
   uint64_t more = 0;  // how many others followed
-  // Timestamp and idempotent producer of the last one. After an error, client libraries repeat
-  // records as another producer, but with the same timestamps.
-  int64_t timestamp_ms = 0;
-  std::pair<int64_t, int32_t> producer;
 };
 using SentContents = std::map<uint64_t, SentContent>;
 
@@ -79,8 +75,8 @@ class WireSends final : public WireListener {
   Sends::iterator sent_before(const Identity& identity, uint64_t connection);
   Batch note_batch(const Exchange& exchange, const wire::ProduceRequest& request,
                    TopicPartition partition, const Slice& records);
-  void note_content(const std::string& topic, const wire::BatchView& batch,
-                    const wire::RecordView& record, uint64_t producer, EventId send);
+  void note_content(const std::string& topic, const wire::RecordView& record, uint64_t producer,
+                    EventId send);
   int64_t give_up_time(const Exchange& exchange, const wire::BatchView& batch);
   void note_age(const TopicPartition& partition, int64_t timestamp_ms, uint64_t producer,
                 EventId send);

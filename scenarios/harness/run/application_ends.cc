@@ -82,6 +82,9 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
       if (!end.reason.empty()) return;
       ++application.ends.count;
       application.ends.exit_code = end.code;
+      constexpr int kTerminated = 128 + 15;  // it was asked to stop
+      if (end.code != 0 && end.code != application.expected && end.code != kTerminated)
+        application.error = fmt::format("exit code {}", end.code);
       judge(event, application, end.code);
     });
 }
@@ -104,15 +107,18 @@ void ApplicationEnds::judge(const sim::EventView& event, Application& applicatio
 
 void ApplicationEnds::add_to(check::CheckReport& report) const {
   check::PropertyResult result = result_;
-  std::string why_unknown;
   const bool has_one_ended =
       std::ranges::any_of(applications_, [](const auto& each) { return each.second.has_ended(); });
   for (const auto& [node, application] : applications_) {
     const auto account =
         std::ranges::find(report.account, application.name, &check::ClientAccount::name);
-    if (account != report.account.end()) account->ends = application.ends;
+    if (account != report.account.end()) {
+      account->ends = application.ends;
+      account->ended_with = application.error;
+    }
     if (!application.could_not.empty())
-      why_unknown = fmt::format("{}: {}", application.name, application.could_not);
+      report.doubts.insert(report.doubts.begin(),
+                           fmt::format("{}: {}", application.name, application.could_not));
     const bool is_service = !application.must_end && has_one_ended;
     if (application.expected == kAnyExit || application.has_ended() || is_service) continue;
     ++result.checks;
@@ -122,16 +128,8 @@ void ApplicationEnds::add_to(check::CheckReport& report) const {
   }
   if (result.checks > 0) {
     result.verdict = result.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
-    const bool is_only_untested =
-        report.verdict == check::Verdict::kUnknown && report.why_unknown == report.untested;
-    if (result.violations > 0) report.verdict = check::Verdict::kViolated;
-    if (result.violations == 0 && is_only_untested) report.verdict = check::Verdict::kHeld;
-    if (report.verdict != check::Verdict::kUnknown) report.why_unknown.clear();
     report.properties.push_back(std::move(result));
   }
-  if (why_unknown.empty() || report.verdict == check::Verdict::kViolated) return;
-  report.verdict = check::Verdict::kUnknown;
-  report.why_unknown = why_unknown;
 }
 
 }  // namespace faultline::scenarios

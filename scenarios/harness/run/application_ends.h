@@ -35,6 +35,7 @@ class ApplicationEnds final : public sim::EventObserver {
     int64_t expected = kAnyExit;
     bool must_end = false;  // otherwise, it may be a service
     check::ProgramEnds ends;
+    std::string error;      // its last unexpected end
     std::string could_not;  // why it could not start or continue
 
     bool has_ended() const { return ends.count > 0 || !could_not.empty(); }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/run/budget.h"
 #include "scenarios/harness/run/phases.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
@@ -222,7 +223,17 @@ check::Bounds bounds_of(const Scenario& scenario) {
     if (is_impatient(client, bounds.request)) bounds.impatient.insert(node);
     if (client.type == ClientType::kApplication || !scenario.cluster.has_own_brokers())
       bounds.unobserved.insert(node);
+    if (client.type == ClientType::kProducer || client.type == ClientType::kProcessor)
+      bounds.transaction_timeouts_ns[node] =
+          milliseconds(client_integer(client, "transaction.timeout.ms")).ns;
   }
+  if (std::ranges::count(scenario.clients, ClientType::kApplication, &Client::type) == 0) {
+    bounds.deliveries_max =
+        static_cast<int16_t>(broker_integer(scenario, "group.share.delivery.count.limit"));
+    bounds.lock_ns =
+        milliseconds(broker_integer(scenario, "group.share.record.lock.duration.ms")).ns;
+  }
+  bounds.unclean_topics = unclean_topics(scenario);
   return bounds;
 }
 

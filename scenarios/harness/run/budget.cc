@@ -140,20 +140,37 @@ std::set<NodeId> expendable_brokers(const Scenario& scenario, uint64_t seed) {
   return chosen;
 }
 
+static bool permits_unclean(const ConfigValues& values) {
+  const auto found = values.find("unclean.leader.election.enable");
+  return found != values.end() && found->second == "true";
+}
+
+std::set<std::string> unclean_topics(const Scenario& scenario) {
+  std::set<std::string> topics;
+  if (permits_unclean(scenario.cluster.config)) return topics;
+  for (const Topic& topic : scenario.topics)
+    if (permits_unclean(topic.config)) topics.insert(topic.name);
+  for (const Operation& operation : scenario.operations)
+    if (permits_unclean(operation.config)) topics.insert(operation.topic);
+  return topics;
+}
+
 bool permits_unclean_elections(const Scenario& scenario) {
-  const auto permits = [](const ConfigValues& values) {
-    const auto found = values.find("unclean.leader.election.enable");
-    return found != values.end() && found->second == "true";
-  };
-  return permits(scenario.cluster.config) ||
-         std::ranges::any_of(scenario.topics, permits, &Topic::config) ||
-         std::ranges::any_of(scenario.operations, permits, &Operation::config);
+  return permits_unclean(scenario.cluster.config) || !unclean_topics(scenario).empty();
+}
+
+check::FaultLedger ledger_for(const Scenario& scenario) {
+  if (!permits_unclean_elections(scenario)) return {};
+  return check::FaultLedger([topics = unclean_topics(scenario)](const std::string& topic) {
+    return topics.empty() || topics.contains(topic);
+  });
 }
 
 check::PropertyResult judge_budget(PlanClass plan, const check::LedgerReport& ledger) {
   check::PropertyResult result;
   result.property = check::property("B1");
   result.checks = ledger.acked;
+  if (ledger.given_up > 0) result.excused["unclean-election"] = ledger.given_up;
   const bool is_over = plan == PlanClass::kOverBudget;
   result.violations = is_over ? ledger.lost_silent : ledger.lost;
   for (const check::LedgerLoss& loss : ledger.losses) {

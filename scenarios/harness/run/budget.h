@@ -41,6 +41,10 @@ std::set<NodeId> expendable_brokers(const Scenario& scenario, uint64_t seed);
 // Returns whether a replica that lacks committed records may become leader. Records can then be
 // lost without any fault.
 bool permits_unclean_elections(const Scenario& scenario);
+// Returns the topics that permit them; none if the brokers' default does.
+std::set<std::string> unclean_topics(const Scenario& scenario);
+// Returns a ledger that knows these topics.
+check::FaultLedger ledger_for(const Scenario& scenario);
 
 // Judges B1: whether the losses in a run's ledger are permitted for a plan of this class.
 check::PropertyResult judge_budget(PlanClass plan, const check::LedgerReport& ledger);

@@ -14,6 +14,7 @@
 #include "scenarios/harness/run/episode_checks.h"
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/lasting_causes.h"
+#include "scenarios/harness/run/limits.h"
 #include "scenarios/harness/run/queue_accounts.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/request_errors.h"
@@ -37,13 +38,17 @@ void keep_judged(const std::vector<std::string>& names, check::CheckReport& repo
         names, [&](const std::string& name) { return property_id(name) == result.property.id; });
   };
   if (!names.empty()) std::erase_if(report.properties, is_left_out);
-  const bool is_violated = std::ranges::any_of(report.properties, [](const auto& result) {
-    return result.verdict == check::Verdict::kViolated;
-  });
-  if (is_violated) report.why_unknown.clear();
-  report.verdict = is_violated                  ? check::Verdict::kViolated
-                   : report.why_unknown.empty() ? check::Verdict::kHeld
-                                                : check::Verdict::kUnknown;
+}
+
+void give_verdict(const Scenario& scenario, check::CheckReport& report) {
+  for (check::Stall& stall : report.stalls) advise(scenario, stall);
+  judge_limits(scenario, report);
+  for (const std::string& name : scenario.properties) {
+    const check::PropertyResult* const result = report.property(property_id(name));
+    if (result == nullptr || result->checks == 0)
+      report.doubts.push_back("properties lists " + name + ", but the run had nothing to judge");
+  }
+  check::decide(report);
 }
 
 check::CheckSuite::Options check_options(const Scenario& scenario, const sim::FaultPlan& plan) {
@@ -57,6 +62,8 @@ check::CheckSuite::Options check_options(const Scenario& scenario, const sim::Fa
   options.neglect = neglect_facts(scenario, plan);
   options.setup = setup_of(scenario);
   options.bounds = bounds_of(scenario);
+  for (const Topic& topic : scenario.topics)
+    if (!is_compacted(scenario, topic)) options.uncompacted_topics.insert(topic.name);
   options.pace = pace_of(scenario);
   const std::map<std::string, NodeId> nodes = number_nodes(scenario);
   for (const Client& client : scenario.clients) {
@@ -84,11 +91,9 @@ check::CheckReport conclude(const Scenario& scenario, PlanClass plan,
   const bool is_over = plan == PlanClass::kOverBudget ||
                        (plan == PlanClass::kInBudget && ledger.has_unclean_stop && ledger.lost > 0);
   const bool may_give_up = has_replicas && is_over;
-  if (!may_give_up && !permits_unclean_elections(scenario))
-    report.properties.push_back(judge_budget(plan, ledger));
+  if (!may_give_up) report.properties.push_back(judge_budget(plan, ledger));
   permit_lasting_causes(scenario, report);
   keep_judged(scenario.properties, report);
-  judge_stalls(scenario, report);
   report.settle_ns = scenario.settle.ns;
   report.rules = rules_name(scenario.rules);
   return report;
@@ -102,7 +107,7 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   check::CheckSuite checks(check_options(played, plan));
   const Duration begin;  // the times in the plan are not used here
   AimedFaults aimed(played, begin, plan, checks);
-  check::FaultLedger ledger;
+  check::FaultLedger ledger = ledger_for(played);
   ApplicationEnds ends(played);
   StreamChecks streams(played);
   FailedRequests failed_requests(played);
@@ -127,6 +132,7 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   streams.add_to(report);
   failed_requests.add_to(report);
   queues.add_to(report);
+  give_verdict(played, report);
   return report;
 }
 

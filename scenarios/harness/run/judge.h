@@ -23,14 +23,18 @@ check::ClientType accounted_as(ClientType type);
 // Returns what the checkers need to know about the scenario and its plan.
 check::CheckSuite::Options check_options(const Scenario& scenario, const sim::FaultPlan& plan);
 
-// Combines the results of the checkers and the ledger of acknowledged records into the final
-// report. Keeps only the properties that the scenario selects.
+// Combines the results of the checkers and the ledger of acknowledged records.
+// Keeps only the properties that the scenario selects.
 check::CheckReport conclude(const Scenario& scenario, PlanClass plan,
                             const check::LedgerReport& ledger, check::CheckReport report);
 
-// Removes all other properties from the report and recomputes its verdict. `names` are names of
+// Removes all other properties from the report. `names` are names of
 // scenario files; if there are none, all properties stay.
 void keep_judged(const std::vector<std::string>& names, check::CheckReport& report);
+
+// Judges the limits of `expect`, and decides the verdict. Call it once, when the report is
+// complete.
+void give_verdict(const Scenario& scenario, check::CheckReport& report);
 
 // Judges a recorded run from all of its events. `scenario` is the scenario as written; the settings
 // that the seed draws are drawn again.

@@ -12,12 +12,26 @@ namespace faultline::scenarios {
 
 namespace {
 
+// Returns whether a finding is about a client that waits for the coordinator of this internal
+// topic.
+bool waits_for(const std::string& topic, std::string_view property, const check::Finding& finding) {
+  if (topic.starts_with("share")) return property == "Sg4";
+  if (finding.subject.name.starts_with("transactional.id "))
+    return topic.starts_with("transaction");
+  return topic.starts_with("offsets") && finding.subject.name.starts_with("group ");
+}
+
 // Each of these functions returns a cause, or an empty string.
 
-std::string missing_internal_topic(const Scenario& scenario) {
+std::string missing_internal_topic(const Scenario& scenario, const check::PropertyResult& result) {
   constexpr int64_t kSegmentMin = 1 << 20;  // KIP-1030
   for (const std::string topic :
        {"offsets.topic", "transaction.state.log", "share.coordinator.state.topic"}) {
+    if (std::ranges::any_of(result.findings, [&](const check::Finding& each) {
+          return each.kind == check::Finding::Kind::kViolation &&
+                 !waits_for(topic, result.property.id, each);
+        }))
+      continue;
     const std::string copies = topic + ".replication.factor";
     if (scenario.cluster.config.contains(copies) &&
         broker_integer(scenario, copies) > std::ssize(scenario.cluster.brokers))
@@ -74,6 +88,7 @@ std::string lost_quorum(const Scenario& scenario, const check::Timeline& timelin
 void permit_all(check::PropertyResult& result, std::string sentence) {
   result.excused["error-demanded"] += std::exchange(result.violations, 0);
   result.violations_in.clear();
+  result.too_short_ns = 0;
   std::erase_if(result.findings, [](const check::Finding& each) {
     return each.kind == check::Finding::Kind::kViolation;
   });
@@ -98,8 +113,8 @@ void permit_lasting_causes(const Scenario& scenario, check::CheckReport& report)
           "a controller voted with a new disk: controller.quorum.voters has no directory ids");
     if (std::ranges::count(kOfProgress, result.property.id) == 0) continue;
     for (const std::string& cause :
-         {missing_internal_topic(scenario), expiring_timeout(scenario), outdated_node(scenario),
-          lost_quorum(scenario, report.timeline)})
+         {missing_internal_topic(scenario, result), expiring_timeout(scenario),
+          outdated_node(scenario), lost_quorum(scenario, report.timeline)})
       if (!cause.empty()) permit_all(result, "the cluster does not recover: " + cause);
   }
 }

@@ -42,6 +42,8 @@ class ProcessorProgram final : public sim::Program, private client::SendListener
       const Result<void> left = co_await consumer_.close();
       if (!left && left.error().code == ErrorCode::kCancelled) co_return;
       time_.note_stop(kNumber, worked);
+    } else {
+      time_.note_stop(kNumber);  // its time ended while it was down
     }
     co_await time_.rest();
   }

@@ -114,6 +114,8 @@ void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
       const bool is_over = record != queue.records.end() && !record->second.outcome.empty();
       if (!is_over) add(QueueAccount::kUnfinished, offset);
       const int64_t length_ns = (is_over ? record->second.over_ns : now_ns_) - batch.time_ns;
+      account.is_stuck |=
+          !is_over && length_ns >= check::kStallMinNs && record != queue.records.end();
       if (length_ns <= account.longest_wait.length_ns) continue;
       account.longest_wait = {partition, offset, batch.time_ns, length_ns,
                               is_over ? record->second.outcome : QueueAccount::kUnfinished};
@@ -130,12 +132,14 @@ std::vector<QueueAccount> QueueAccounts::list() const {
 }
 
 void QueueAccounts::add_to(check::CheckReport& report) const {
-  for (const auto& [name, group] : groups_) {
+  for (QueueAccount& group : list()) {
+    uint64_t left = group.is_stuck ? group.records[QueueAccount::kUnfinished].count : 0;
     for (const WorkerAccount& worker : group.workers) {
       const auto account =
           std::ranges::find(report.account, worker.client, &check::ClientAccount::name);
       if (account == report.account.end() || account->type != check::ClientType::kConsumer)
         continue;
+      account->left_unread = std::max(account->left_unread, std::exchange(left, 0));
       account->read = worker.taken;
       account->read_again = worker.taken_again;
       // Idle workers are no sign of trouble; `longest_wait` is.

@@ -53,6 +53,7 @@ struct QueueAccount {
   std::string group;
   uint64_t delivered = 0;  // records, however often
   std::map<std::string_view, QueueRecords> records;
+  bool is_stuck = false;  // a delivered record has been unfinished for as long as a stall
   Wait longest_wait;
   std::vector<WorkerAccount> workers;
 };

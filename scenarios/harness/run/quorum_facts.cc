@@ -118,6 +118,11 @@ Disturbances disturbances_of(const Scenario& scenario, const sim::PlannedFault& 
       .of_machines = lasting_disturbance(fault, machines, nodes, Duration{})};
   if (traits.target != sim::FaultTarget::kNetwork || is_moment)
     both.of_machines.nodes.push_back(fault.node.value);
+  const Duration lasts = fault.duration > Duration{} ? fault.duration : scenario.time;
+  int64_t& error_ns = both.of_machines.clock_error_ns;
+  if (fault.kind == sim::FaultKind::kClockStep) error_ns = std::abs(fault.by.ns);
+  if (fault.kind == sim::FaultKind::kClockDrift) error_ns = std::abs(fault.ppm) * lasts.to_ms();
+  if (fault.kind == sim::FaultKind::kClockFreeze) error_ns = lasts.ns;
   return both;
 }
 

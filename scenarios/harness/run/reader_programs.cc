@@ -50,6 +50,8 @@ class ConsumerProgram final : public sim::Program {
       const Result<void> left = co_await consumer_.close();
       if (!left) co_return;
       time_.note_stop(kNumber, worked);
+    } else {
+      time_.note_stop(kNumber);  // its time ended while it was down
     }
     co_await time_.rest();
   }

@@ -44,13 +44,10 @@ void FailedRequests::on_event(const sim::EventView& event) {
 }
 
 void FailedRequests::add_to(check::CheckReport& report) const {
-  if (report.verdict != check::Verdict::kHeld) return;
   for (size_t i = 0; i < errors_.size(); ++i) {
     const Ratio& chance = errors_[i].probability;
     if (counts_[i] > 0 || chance.numerator < chance.denominator) continue;
-    report.verdict = check::Verdict::kUnknown;
-    report.why_unknown = fmt::format("errors[{}]: no request met this error", i);
-    return;
+    report.doubts.push_back(fmt::format("errors[{}]: no request met this error", i));
   }
 }
 

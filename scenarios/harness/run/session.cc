@@ -31,6 +31,9 @@ namespace faultline::scenarios {
 namespace {
 
 constexpr Duration kLogAuditMax = seconds(5);
+// How long a run goes on while a wait is within its bound: with our brokers, and with real ones.
+constexpr Duration kUndecidedMax = seconds(1200);
+constexpr Duration kRealUndecidedMax = seconds(120);
 constexpr Duration kEpisodesMax = seconds(100 * int64_t{86'400});
 constexpr Duration kStep = milliseconds(100);  // interval for checking whether a phase has ended
 
@@ -232,6 +235,10 @@ class Run {
     pace_.run_until(signals_.workload_end);
     pace_.run_until(signals_.workload_end + kFlushMax,
                     [&] { return signals_.producers_running.empty(); });
+    const Instant latest =
+        kernel.now() + (scenario_.cluster.has_own_brokers() ? kUndecidedMax : kRealUndecidedMax);
+    while (checks_.is_undecided() && !kernel.is_stopped() && kernel.now() < latest)
+      pace_.run_until(kernel.now() + seconds(1));
     phase_ = "reading back";
     run_nodes_.start_audit();
     const auto is_read = [&] { return signals_.is_audited && signals_.are_streams_read; };
@@ -359,6 +366,7 @@ struct Session::State final : sim::EventObserver {
     check::CheckSuite::Options judging = check_options(scenario, result.plan);
     judging.faults_expected |= late_faults == LateFaults::kExpected;
     checks.emplace(judging);
+    ledger = ledger_for(scenario);
     episodes = std::make_unique<EpisodeChecks>(scenario);
     // Episodes and triggers depend on what the checkers know.
     if (scenario.faults.has_episodes() || std::ranges::any_of(result.plan.faults, has_trigger))
@@ -483,8 +491,8 @@ RunResult Session::finish() {
                            state.episodes->added_to(checks->report()));
   result.episodes = state.episodes->episodes();
   if (!state.scenario.cluster.has_own_brokers() && !result.stopped_because.empty() &&
-      result.report.verdict == check::Verdict::kUnknown)
-    result.report.why_unknown = result.stopped_because;
+      !result.report.doubts.empty())
+    result.report.doubts.front() = result.stopped_because;
   if (state.ends) state.ends->add_to(result.report);
   if (state.streams) state.streams->add_to(result.report);
   if (state.failed_requests) {
@@ -492,6 +500,7 @@ RunResult Session::finish() {
     result.failed_requests = state.failed_requests->list();
   }
   if (state.queues) state.queues->add_to(result.report);
+  give_verdict(state.scenario, result.report);
   return result;
 }
 

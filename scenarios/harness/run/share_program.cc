@@ -33,6 +33,8 @@ class ShareProgram final : public sim::Program {
       const Result<void> left = co_await consumer_->close();
       if (!left && left.error().code == ErrorCode::kCancelled) co_return;
       time_.note_stop(kNumber, worked);
+    } else {
+      time_.note_stop(kNumber);  // its time ended while it was down
     }
     co_await time_.rest();
   }

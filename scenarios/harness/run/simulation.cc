@@ -21,8 +21,6 @@ bool is_as_expected(const Scenario& scenario, const check::CheckReport& report) 
   if (report.verdict == check::Verdict::kUnknown) return true;
   const bool is_violated = report.verdict == check::Verdict::kViolated;
   if (is_violated != (expect.verdict == Verdict::kViolated)) return false;
-  if (expect.permitted_loss == PermittedLoss::kNone && report.records_lost_permitted > 0)
-    return false;
   if (!is_violated || expect.violated.empty()) return true;
   const check::PropertyResult* property = report.property(property_id(expect.violated));
   return property != nullptr && property->verdict == check::Verdict::kViolated;

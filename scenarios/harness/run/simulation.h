@@ -4,7 +4,8 @@
 // scenario, seed and program produce the same events, bit for bit.
 //
 // Phases: set-up (topics are created) - workload and faults until scenario.time - heal - tail:
-// after scenario.settle, every operation must succeed - producers stop - audit - end.
+// after scenario.settle, every operation must succeed - producers stop - undecided waits - audit -
+// end.
 #pragma once
 
 #include <functional>

@@ -48,19 +48,6 @@ check::ClientSetup setup_of(const Client& client) {
   return setup;
 }
 
-void exceed(check::PropertyResult& result, const check::Stall& stall, Duration limit) {
-  const bool is_write = stall.activity == check::Activity::kWrites;
-  if (++result.violations > check::PropertyResult::kFindingsMax) return;
-  result.findings.push_back(
-      {.subject = {.name = *stall.clients.begin()},
-       .since_ns = stall.from_ns,
-       .detected_ns = stall.from_ns + limit.ns,
-       .rule =
-           is_write ? check::RuleId("writes-within-limit") : check::RuleId("reads-within-limit"),
-       .observed = fmt::format("{} stalled for {}, and your limit is {}", to_string(stall.activity),
-                               check::length_text(stall.length_ns), check::length_text(limit.ns))});
-}
-
 }  // namespace
 
 check::Setup setup_of(const Scenario& scenario) {
@@ -97,44 +84,8 @@ check::Setup setup_of(const Scenario& scenario) {
   const Duration usual{check::kStallMinNs};
   setup.write_stall_ns = std::min(usual, scenario.expect.write_silence_max.value_or(usual)).ns;
   setup.read_stall_ns = std::min(usual, scenario.expect.read_silence_max.value_or(usual)).ns;
+  setup.read_lag_ns = std::min(usual, scenario.expect.read_lag_max.value_or(usual)).ns;
   return setup;
-}
-
-void judge_stalls(const Scenario& scenario, check::CheckReport& report) {
-  for (check::Stall& stall : report.stalls) advise(scenario, stall);
-  const Expectation& expect = scenario.expect;
-  if (!expect.write_silence_max && !expect.read_silence_max && expect.refused_max < 0) return;
-  check::PropertyResult result;
-  result.property = check::property("A2");
-  result.checks = report.stalls.size() + 1;
-  int64_t refused_ns = INT64_MAX;
-  for (const check::Stall& stall : report.stalls) {
-    refused_ns = std::min(refused_ns, stall.refused_ns);
-    const auto& limit = stall.activity == check::Activity::kWrites ? expect.write_silence_max
-                                                                   : expect.read_silence_max;
-    if (stall.activity != check::Activity::kCommits && limit && stall.length_ns > limit->ns)
-      exceed(result, stall, *limit);
-  }
-  uint64_t refused = 0;
-  for (const check::ClientAccount& client : report.account)
-    refused += client.refused_count() + client.in_doubt;
-  if (expect.refused_max >= 0 && std::cmp_greater(refused, expect.refused_max)) {
-    const int64_t at_ns = refused_ns == INT64_MAX ? scenario.time.ns : refused_ns;
-    ++result.violations;
-    result.findings.push_back(
-        {.subject = {.name = "producers"},
-         .since_ns = at_ns,
-         .detected_ns = at_ns,
-         .rule = check::RuleId("refusals-within-limit"),
-         .observed = fmt::format("{} records were refused or in doubt, and your limit is {}",
-                                 refused, expect.refused_max)});
-  }
-  result.verdict = result.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
-  if (result.violations > 0) {
-    report.verdict = check::Verdict::kViolated;
-    report.why_unknown.clear();
-  }
-  report.properties.push_back(std::move(result));
 }
 
 std::string lockout_in(const sim::EventView& event) {

@@ -10,9 +10,7 @@ namespace faultline::scenarios {
 
 check::Setup setup_of(const Scenario& scenario);
 
-// Adds the property A2 if the scenario has limits, and advice to each stall that a setting
-// shortens.
-void judge_stalls(const Scenario& scenario, check::CheckReport& report);
+// Adds advice to a stall that a setting shortens.
 void advise(const Scenario& scenario, check::Stall& stall);
 
 // Returns what the event says if it reports a failed login or a missing right; otherwise "".

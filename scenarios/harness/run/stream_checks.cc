@@ -48,10 +48,6 @@ bool has_times_of_brokers(const Scenario& scenario, const std::string& name) {
 void add_result(check::PropertyResult result, check::CheckReport& report) {
   if (result.checks == 0) return;
   result.verdict = result.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
-  if (result.violations > 0) {
-    report.verdict = check::Verdict::kViolated;
-    report.why_unknown.clear();
-  }
   report.properties.push_back(std::move(result));
 }
 

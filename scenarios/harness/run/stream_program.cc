@@ -24,6 +24,8 @@ class StreamProgram final : public sim::Program {
       const Result<void> left = co_await instance_.close();
       if (!left && left.error().code == ErrorCode::kCancelled) co_return;
       time_.note_stop(kNumber, worked);
+    } else {
+      time_.note_stop(kNumber);  // its time ended while it was down
     }
     co_await time_.rest();
   }

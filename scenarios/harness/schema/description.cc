@@ -271,6 +271,14 @@ void describe_expectation(Visitor& v, Expectation& expect) {
   v.integer({.name = "refused_max",
              .doc = "How many records may be refused or in doubt; -1: any number."},
             expect.refused_max, {-1, INT32_MAX});
+  v.duration_or({.name = "read_lag_max",
+                 .doc = "The longest time from the ack of a record, or from the start of its "
+                        "reader, until it is read."},
+                expect.read_lag_max, "any", kLimit);
+  v.integer(
+      {.name = "duplicates_max",
+       .doc = "How many records may be doubled in the log or processed twice; -1: any number."},
+      expect.duplicates_max, {-1, INT32_MAX});
 }
 
 void describe_rules(Visitor& v, Scenario& scenario) {

@@ -244,13 +244,19 @@ struct Expectation {
   std::optional<Duration> write_silence_max{};
   std::optional<Duration> read_silence_max{};
   int64_t refused_max = -1;  // -1: no limit
+  std::optional<Duration> read_lag_max{};
+  int64_t duplicates_max = -1;
 
   // Returns only what the checkers judge, without what is expected of their verdict.
   Expectation limits() const {
-    return {.exit = exit,
+    return {.permitted_loss =
+                permitted_loss == PermittedLoss::kNone ? permitted_loss : PermittedLoss::kAllowed,
+            .exit = exit,
             .write_silence_max = write_silence_max,
             .read_silence_max = read_silence_max,
-            .refused_max = refused_max};
+            .refused_max = refused_max,
+            .read_lag_max = read_lag_max,
+            .duplicates_max = duplicates_max};
   }
 };
 

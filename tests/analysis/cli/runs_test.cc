@@ -41,7 +41,7 @@ TEST(Runs, a_permitted_loss_is_reported_and_is_no_violation) {
       faultline({"run", file, "--set", "topics.orders.config.flush.messages=1"});
   EXPECT_EQ(flushed.exit, Exit::kHeld);
   EXPECT_TRUE(flushed.out.starts_with("LOST      none of ")) << flushed.out;
-  EXPECT_NE(flushed.out.find("\nPROMISES  kept; to limit stalls"), std::string::npos)
+  EXPECT_NE(flushed.out.find("\nPROMISES  none broken; to limit stalls"), std::string::npos)
       << flushed.out;
 }
 

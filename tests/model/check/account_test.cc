@@ -176,6 +176,60 @@ TEST(Account, a_record_that_is_there_twice_is_doubled) {
   EXPECT_EQ(p1.lost, 0u);
 }
 
+TEST(Account, each_of_equal_values_needs_its_own_copy) {
+  Story story(with_clients());
+  story.open();
+  for (int64_t id = 1; id <= 3; ++id) {
+    story.tell(Story::kProducer,
+               history::SendInvoked{id, "orders", 0, Story::digest(1), -1, false, false});
+    story.client_ack(id, id - 1);
+  }
+  audit(story, 0, {1, 1});
+  EXPECT_EQ(story.end().harm(), Harm{.lost = 1});
+}
+
+TEST(Account, a_record_that_the_last_reader_did_not_look_for_is_not_called_safe) {
+  Story story(with_clients());
+  story.open();
+  story.write(1, 0);
+  EXPECT_EQ(story.end().harm(), Harm{.not_read_back = 1});
+}
+
+TEST(Account, a_wrong_marker_loses_a_committed_record_or_shows_an_aborted_one) {
+  const auto harm_of = [](const char* outcome, bool is_delivered) {
+    Story story(with_clients());
+    story.open();
+    story.tell(Story::kConsumer, history::ReadsCommitted{});
+    story.tell(Story::kProducer, history::TransactionBegun{"till"});
+    story.write(1, 0);
+    story.tell(Story::kProducer, history::TransactionEnded{outcome});
+    if (is_delivered) story.read(1, 0, {1});
+    if (!is_delivered) story.tell(Story::kConsumer, history::PassedOver{"orders", 0, 0, 1});
+    audit(story, 0, {1});
+    return story.end().harm();
+  };
+  EXPECT_EQ(harm_of("committed", true), Harm{});
+  EXPECT_EQ(harm_of("aborted", false), Harm{});
+  EXPECT_EQ(harm_of("committed", false), Harm{.lost = 1});
+  EXPECT_EQ(harm_of("aborted", true), Harm{.aborted_but_read = 1});
+}
+
+TEST(Account, a_deletion_excuses_no_loss_in_the_next_topic_of_that_name) {
+  Story story(with_clients());
+  story.open();
+  const auto write = [&](int64_t id, Offset offset) {
+    story.send(id);
+    story.client_ack(id, offset);
+  };
+  write(1, 0);
+  story.tell(Story::kProducer, history::OperationAsked{"delete-topic", "orders", ""});
+  write(2, 1);
+  write(3, 0);
+  write(4, 1);
+  audit(story, 0, {3});
+  EXPECT_EQ(story.end().harm(), Harm{.lost = 1});
+}
+
 TEST(Account, records_from_before_a_consumer_came_are_none_of_its_own) {
   Story story(with_clients());
   story.open();

@@ -47,13 +47,15 @@ TEST(OutcomeText, names_a_property_that_was_switched_off) {
 }
 
 TEST(OutcomeText, is_good_only_if_nothing_was_lost) {
-  EXPECT_EQ(told(report_of(Verdict::kHeld, 2055, 0)),
-            "LOST none of 2,055 acknowledged records [good]; STALLED never for 8 s []; PROMISES "
-            "kept [good]");
-  EXPECT_EQ(told(report_of(Verdict::kHeld, 2055, 562)),
-            "LOST 562 of 2,055 acknowledged records [warn]; STALLED never for 8 s []; PROMISES "
-            "none broken: with these "
-            "settings, acknowledgements do not wait for fsync []");
+  EXPECT_EQ(
+      told(report_of(Verdict::kHeld, 2055, 0)),
+      "LOST none of 2,055 acknowledged records [good]; STALLED no wait of 8 s or more []; PROMISES "
+      "kept [good]");
+  EXPECT_EQ(
+      told(report_of(Verdict::kHeld, 2055, 562)),
+      "LOST 562 of 2,055 acknowledged records [warn]; STALLED no wait of 8 s or more []; PROMISES "
+      "none broken: with these "
+      "settings, acknowledgements do not wait for fsync []");
 }
 
 TEST(OutcomeText, blames_fsync_only_if_no_ack_had_waited_for_it) {
@@ -67,23 +69,35 @@ TEST(OutcomeText, blames_fsync_only_if_no_ack_had_waited_for_it) {
 TEST(OutcomeText, counts_what_only_the_clients_miss) {
   CheckReport report = report_of(Verdict::kHeld, 10, 0);
   report.account = {{.name = "p1", .acked = 5, .lost = 3}, {.name = "p2", .acked = 5, .lost = 1}};
-  EXPECT_EQ(lost_records(report), 4u);
+  EXPECT_EQ(report.harm().lost, 4u);
+  EXPECT_EQ(outcome_of(report).back().text, "none broken: 4 of the losses are unexplained");
+  for (check::ClientAccount& client : report.account) client.lost_with_acks_0 = client.lost;
+  EXPECT_EQ(
+      told(report),
+      "LOST 4 of 10 acknowledged records [warn]; STALLED no wait of 8 s or more []; PROMISES none "
+      "broken: acks=0 promises "
+      "nothing []");
+}
+
+TEST(OutcomeText, harm_without_a_cause_keeps_its_size_and_nothing_is_green) {
+  CheckReport report = report_of(Verdict::kHeld, 10, 0);
+  report.account = {{.name = "p1", .acked = 10, .aborted_but_read = 7}};
   EXPECT_EQ(told(report),
-            "LOST 4 of 10 acknowledged records [warn]; STALLED never for 8 s []; PROMISES none "
-            "broken: acks=0 promises "
-            "nothing []");
+            "LOST none of 10 acknowledged records []; STALLED no wait of 8 s or more []; ABORTED 7 "
+            "aborted records read as committed: p1 [warn]; because unexplained []; PROMISES none "
+            "broken []");
 }
 
 TEST(OutcomeText, names_the_most_important_broken_promise) {
   CheckReport report = report_of(Verdict::kViolated, 1, 0);
-  EXPECT_EQ(told(report), fmt::format("LOST none of 1 acknowledged record []; STALLED never for 8 "
-                                      "s []; PROMISES broken: \"{}\" [bad]",
+  EXPECT_EQ(told(report), fmt::format("LOST none of 1 acknowledged record []; STALLED no wait of 8 "
+                                      "s or more []; PROMISES broken: \"{}\" [bad]",
                                       check::property("H2").name));
   report.properties[1].verdict = Verdict::kViolated;
   std::ranges::reverse(report.properties);
   report.records_lost_permitted = 1;
-  EXPECT_EQ(told(report), fmt::format("LOST 1 of 1 acknowledged record [bad]; STALLED never for 8 "
-                                      "s []; PROMISES broken: \"{}\" and 1 more "
+  EXPECT_EQ(told(report), fmt::format("LOST 1 of 1 acknowledged record [bad]; STALLED no wait of 8 "
+                                      "s or more []; PROMISES broken: \"{}\" and 1 more "
                                       "[bad]",
                                       check::property("H2").name));
 }
@@ -125,7 +139,7 @@ TEST(OutcomeText, of_a_run_with_a_damaged_disk_does_not_blame_fsync) {
                                    {"topics.orders.config.flush.messages=1",
                                     R"(faults.timeline=[{"at":"2s","kind":"bit_rot","files":".log"},
                                   {"at":"2500ms","kind":"power_loss"}])"});
-  ASSERT_GT(lost_records(recorded.report), 0u) << check::report_text(recorded.report);
+  ASSERT_GT(recorded.report.harm().lost, 0u) << check::report_text(recorded.report);
   EXPECT_EQ(told(recorded.report).find("fsync"), std::string::npos) << told(recorded.report);
 }
 

@@ -174,20 +174,20 @@ TEST_F(Witnesses, an_ack_after_the_delivery_timeout_is_none_for_the_program) {
   EXPECT_EQ(probe.all<history::SendAcked>().size(), 1U);
 }
 
-// A program that sends a record again after a timeout stores it twice. Its client library repeats
-// requests too, but with the timestamps of the records.
+// A program that sends a record again after a timeout stores it twice. So does a client library
+// that repeats it as another producer.
 TEST_F(Witnesses, a_program_that_sends_a_record_again_is_reported) {
   produced(produce(batch_of({"paid", "sent"}, 7, 0)), KafkaError::kNone, 0);
   produced(produce(batch_of({"paid", "sent"}, 7, 0)), KafkaError::kDuplicateSequenceNumber, -1);
-  produced(produce(batch_of({"paid"}, 8, 0)), KafkaError::kNone, 2);  // the library has a new id
   EXPECT_TRUE(probe.all<history::SentAgain>().empty());
+  produced(produce(batch_of({"paid"}, 8, 0)), KafkaError::kNone, 2);  // the library has a new id
   for (const int64_t timestamp_ms : {2000, 3000}) {
     wire::BatchBuilder builder({});
     builder.append({.timestamp_ms = timestamp_ms, .key = {}, .value = as_bytes("paid")});
     produce(*std::move(builder).build());
   }
   const auto again = probe.all<history::SentAgain>();
-  ASSERT_EQ(again.size(), 2U);
+  ASSERT_EQ(again.size(), 3U);
   EXPECT_EQ(again[0].first, again[1].first);
   EXPECT_EQ(again[0].record, "value paid");
   EXPECT_EQ(again[1].record, "") << "the first repetition describes it";

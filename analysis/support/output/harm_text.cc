@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// The harm of a run or a campaign in words. Its size is printed whether or not a cause is known.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/support/output/outcome_text.h"
+#include "analysis/support/output/text.h"
+
+namespace faultline::report {
+
+namespace {
+
+using check::ClientAccount;
+using check::Harm;
+
+struct Headline {
+  uint64_t Harm::* count;
+  std::string_view label;
+  std::string_view noun;
+  std::string_view rest;
+  std::string_view property;  // whose checker may know the cause
+};
+
+constexpr Headline kHeadlines[] = {
+    {&Harm::refused, "REFUSED", "record", "failed or in doubt", ""},
+    {&Harm::doubled, "DOUBLED", "record", "stored again", "H3"},
+    {&Harm::processed_twice, "REPEATED", "input", "with more than one committed result", "T3"},
+    {&Harm::aborted_but_read, "ABORTED", "aborted record", "read as committed", "T1"},
+    {&Harm::never_processed, "UNREAD", "record", "never processed", "Sg4"},
+    {&Harm::clients_ended, "ENDED", "client", "with an error", ""},
+    {&Harm::not_read_back, "UNCHECKED", "acknowledged record", "that could not be read back", "L1"},
+};
+
+std::string amount_text(const Headline& headline, uint64_t count) {
+  return fmt::format("{} {}{} {}", grouped(count), headline.noun, count == 1 ? "" : "s",
+                     headline.rest);
+}
+
+std::string checkers_cause(const Headline& headline, const check::CheckReport& report) {
+  if (const check::PropertyResult* const result = report.property(headline.property)) {
+    if (result->violations > 0) return fmt::format("\"{}\" was broken", result->property.name);
+    if (result->switched_off) return std::string(result->switched_off->sentence);
+    for (const check::ExemptionId reason :
+         {check::ExemptionId("producer-expired"), check::ExemptionId("marker-lost"),
+          check::ExemptionId("position-chosen"), check::ExemptionId("damaged-disk")})
+      if (result->excused.contains(reason)) return std::string(reason.sentence);
+  }
+  return "unexplained";
+}
+
+// Returns the stall in which the client's reads were at the end of the run, or null.
+const check::Stall* last_stall_of(const ClientAccount& client, const check::CheckReport& report) {
+  for (const check::Stall& stall : report.stalls)
+    if (stall.activity == check::Activity::kReads && stall.is_endless &&
+        stall.members.contains(client.name))
+      return &stall;
+  return nullptr;
+}
+
+// Adds the parts of a client's harm, by their cause. The rest has the cause that a checker knows.
+void add_causes(const Headline& headline, const ClientAccount& client,
+                const check::CheckReport& report, std::map<std::string, uint64_t>& causes) {
+  uint64_t rest = client.harm().*headline.count;
+  const auto add = [&](const std::string& cause, uint64_t count) {
+    if (count > 0) causes[cause] += count;
+    rest -= count;
+  };
+  if (headline.count == &Harm::refused) {
+    for (const auto& [error, count] : client.refused) add(error, count);
+    add("the producer gave up or ended before it knew the result", rest);
+  } else if (headline.count == &Harm::doubled) {
+    add("a producer without enable.idempotence repeated a request",
+        client.doubled - client.doubled_idempotent);
+    add("the program or its library sent the same key and value again", client.sent_again);
+  } else if (headline.count == &Harm::never_processed) {
+    add("the reader skipped them: see `faultline why --symptom skipped`", client.skipped);
+    if (const check::Stall* const stall = last_stall_of(client, report))
+      add(fmt::format("the reads were still behind at the end: {}", title_of(stall->cause().kind)),
+          rest);
+  } else if (headline.count == &Harm::clients_ended) {
+    add(client.ended_with, rest);
+  }
+  add(checkers_cause(headline, report), rest);
+}
+
+}  // namespace
+
+OutcomeLines harm_lines(const check::CheckReport& report) {
+  OutcomeLines lines;
+  const Harm harm = report.harm();
+  for (const Headline& headline : kHeadlines) {
+    if (harm.*headline.count == 0) continue;
+    std::vector<std::string> clients;
+    std::map<std::string, uint64_t> causes;
+    for (const ClientAccount& client : report.account) {
+      if (client.harm().*headline.count == 0) continue;
+      const bool is_of_group = headline.count == &Harm::never_processed && client.left_unread > 0 &&
+                               !client.group.empty();
+      clients.push_back(is_of_group ? "group " + client.group : client.name);
+      add_causes(headline, client, report, causes);
+    }
+    std::vector<std::string> parts;
+    parts.reserve(causes.size());
+    for (const auto& [cause, count] : causes)
+      parts.push_back(causes.size() == 1 ? cause : fmt::format("{} ({})", cause, grouped(count)));
+    lines.push_back({headline.label,
+                     fmt::format("{}: {}", amount_text(headline, harm.*headline.count),
+                                 check::list_text(clients)),
+                     Mood::kWarning});
+    lines.push_back({"because", fmt::format("{}", fmt::join(parts, "; "))});
+  }
+  return lines;
+}
+
+OutcomeLines harm_lines(const RunCounts& counts) {
+  OutcomeLines lines;
+  for (const Headline& headline : kHeadlines)
+    if (const uint64_t count = counts.harm.*headline.count; count > 0)
+      lines.push_back({headline.label,
+                       fmt::format("{}, in {} of {} run{}", amount_text(headline, count),
+                                   grouped(counts.runs_with_kind.*headline.count),
+                                   grouped(counts.runs), counts.runs == 1 ? "" : "s"),
+                       Mood::kWarning});
+  return lines;
+}
+
+}  // namespace faultline::report

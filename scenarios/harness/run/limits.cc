@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/run/limits.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace faultline::scenarios {
+
+namespace {
+
+class LimitChecks {
+ public:
+  LimitChecks(const Scenario& scenario, check::CheckReport& report)
+      : scenario_(scenario), expect_(scenario.expect), report_(report), harm_(report.harm()) {
+    result_.property = check::property("A2");
+  }
+
+  void judge() {
+    int64_t latency_ns = 0;
+    for (const check::ClientAccount& client : report_.account)
+      latency_ns = std::max(latency_ns, client.latency_max_ns);
+    judge_waits(check::Activity::kWrites, expect_.write_silence_max, "writes-within-limit",
+                latency_ns);
+    judge_waits(check::Activity::kReads, expect_.read_silence_max, "reads-within-limit",
+                std::nullopt);
+    judge_waits(check::Activity::kReads, expect_.read_lag_max, "lag-within-limit",
+                report_.lag_max_ns);
+    int64_t refused_ns = INT64_MAX;
+    for (const check::Stall& stall : report_.stalls)
+      refused_ns = std::min(refused_ns, stall.refused_ns);
+    judge_count(harm_.refused, expect_.refused_max, "refused or in doubt",
+                about("producers", "refusals-within-limit", refused_ns));
+    judge_count(harm_.doubled + harm_.processed_twice, expect_.duplicates_max, "duplicated",
+                about("producers", "duplicates-within-limit"));
+    if (expect_.permitted_loss == PermittedLoss::kNone) judge_losses();
+    note_unmeasured();
+    result_.verdict = result_.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
+    if (result_.checks > 0) report_.properties.push_back(std::move(result_));
+  }
+
+ private:
+  check::Finding about(std::string name, check::RuleId rule, int64_t at_ns = INT64_MAX) const {
+    if (at_ns == INT64_MAX) at_ns = scenario_.time.ns;
+    return {.subject = {.name = std::move(name)},
+            .since_ns = at_ns,
+            .detected_ns = at_ns,
+            .rule = rule};
+  }
+
+  void exceed(check::Finding finding, std::string observed) {
+    finding.observed = std::move(observed);
+    if (++result_.violations <= check::PropertyResult::kFindingsMax)
+      result_.findings.push_back(std::move(finding));
+  }
+
+  // `age_ns`: the greatest age of a waiting record, if the limit applies to it.
+  void judge_waits(check::Activity activity, std::optional<Duration> limit, check::RuleId rule,
+                   std::optional<int64_t> age_ns) {
+    if (!limit) return;
+    ++result_.checks;
+    const auto text = [&](bool is_age, int64_t ns) {
+      return fmt::format("{} {} {}, and your limit is {}", to_string(activity),
+                         is_age ? "were late by" : "stalled for", check::length_text(ns),
+                         check::length_text(limit->ns));
+    };
+    const uint64_t before = result_.violations;
+    for (const check::Stall& stall : report_.stalls) {
+      if (stall.activity != activity || stall.length_ns <= limit->ns ||
+          (stall.is_backlog && !age_ns))
+        continue;
+      check::Finding finding = about(*stall.clients.begin(), rule, stall.from_ns);
+      finding.detected_ns += limit->ns;
+      exceed(std::move(finding), text(stall.is_backlog, stall.length_ns));
+    }
+    if (result_.violations == before && age_ns && *age_ns > limit->ns)
+      exceed(about("clients", rule), text(true, *age_ns));
+  }
+
+  void judge_count(uint64_t count, int64_t limit, std::string_view what, check::Finding finding) {
+    if (limit < 0) return;
+    ++result_.checks;
+    if (std::cmp_greater(count, limit))
+      exceed(std::move(finding), fmt::format("{} record{} {}, and your limit is {}", count,
+                                             count == 1 ? " was" : "s were", what, limit));
+  }
+
+  // The finding gets the evidence of the first loss, so that `why` can explain it.
+  void judge_losses() {
+    check::Finding finding = about("producers", "losses-within-limit");
+    if (const check::PropertyResult* const losses = report_.property("H2")) {
+      if (losses->violations > 0) return;  // the loss was not a permitted one
+      const auto first = std::ranges::find(losses->findings, check::Finding::Kind::kPermittedLoss,
+                                           &check::Finding::kind);
+      if (first != losses->findings.end())
+        finding = {.subject = first->subject,
+                   .since_ns = first->since_ns,
+                   .detected_ns = first->detected_ns,
+                   .rule = finding.rule,
+                   .events = first->events};
+    }
+    judge_count(harm_.lost, 0, "lost", std::move(finding));
+  }
+
+  void note_unmeasured() {
+    const auto doubt = [&](bool applies, std::string_view key, std::string_view why) {
+      if (applies)
+        report_.doubts.push_back(fmt::format("expect.{} could not be measured: {}", key, why));
+    };
+    constexpr std::string_view kUnread = "some records could not be read back";
+    doubt(harm_.not_read_back > 0 && expect_.permitted_loss == PermittedLoss::kNone,
+          "permitted_loss", kUnread);
+    doubt(harm_.not_read_back > 0 && expect_.duplicates_max >= 0, "duplicates_max", kUnread);
+    const bool has_program =
+        std::ranges::any_of(report_.account, [](const check::ClientAccount& each) {
+          return each.type == check::ClientType::kApplication && each.read > 0;
+        });
+    doubt(has_program && expect_.read_lag_max, "read_lag_max",
+          "it is unknown which records a program wants");
+  }
+
+  const Scenario& scenario_;
+  const Expectation& expect_;
+  check::CheckReport& report_;
+  const check::Harm harm_;
+  check::PropertyResult result_;
+};
+
+}  // namespace
+
+void judge_limits(const Scenario& scenario, check::CheckReport& report) {
+  LimitChecks(scenario, report).judge();
+}
+
+}  // namespace faultline::scenarios
