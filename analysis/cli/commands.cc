@@ -26,7 +26,7 @@ namespace {
 
 constexpr const char* kVerbose = "Also print which rare paths in the broker the seeds reached";
 constexpr const char* kCodes =
-    "Also list all stalls, promises (with their codes, for --property) and exemptions";
+    "Also list all stalls, exemptions and promises, with the codes for --property";
 constexpr std::string_view kFooter = R"(
 Exit codes: 0 no promise was broken (held), although records may be lost, 1 one was broken
 (violated), 2 the run proves nothing (unknown), 3 a replay diverged, 64 bad usage or scenario,

@@ -124,7 +124,7 @@ bool draw_page(const Run& first, const DemoOptions& options, const Console& cons
 
 Exit demo(const DemoOptions& options, const Console& console) {
   const Story story = story_of(options);
-  console.print(story.opening + "\n");
+  console.print(story.opening);
   const check::Verdict first = tell_run(story.first, options.seed, console);
   const check::Verdict second = tell_run(story.second, options.seed, console);
   console.print("\nThe same seed gives the same run, bit for bit. Next:\n");

@@ -47,8 +47,12 @@ std::vector<ComparedLine> compare(std::vector<Line> left, std::vector<Line> righ
     ComparedLine both = compare_line(std::move(line), std::move(*twin));
     if (!both.left.values.empty()) compared.push_back(std::move(both));
   }
+  // A line that is always 0 cannot differ by chance.
+  const auto tests = std::ranges::count_if(compared, [](const ComparedLine& each) {
+    return !each.left.is_always_zero() || !each.right.is_always_zero();
+  });
   for (ComparedLine& line : compared)
-    line.differs = line.chance * static_cast<double>(compared.size()) < kChanceMax;
+    line.differs = line.chance * static_cast<double>(std::max<int64_t>(1, tests)) < kChanceMax;
   return compared;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/harm/harm.h"
+#include "model/stalls/stall.h"
 
 namespace faultline::check {
 
@@ -38,17 +39,6 @@ struct ProgramEnds {
   std::string last_line;      // the last one that it printed
   uint64_t busy_seconds = 0;  // seconds in which it polled without waiting
   std::string missed;         // system calls that are not simulated, and what to do instead
-};
-
-// A period in which a client waited and received nothing.
-struct Silence {
-  int64_t from_ns = 0;
-  int64_t length_ns = 0;
-};
-
-struct PartitionSilence {
-  int32_t partition = -1;
-  Silence silence;
 };
 
 struct ClientAccount {

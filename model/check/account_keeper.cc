@@ -25,45 +25,14 @@ AccountKeeper::AccountKeeper(const std::vector<AccountedClient>& clients) {
     client.account.type = each.type;
     client.account.group = each.group;
     if (!reads(each.type)) continue;
-    for (const std::string& topic : each.topics) consumers_[topic].push_back(by_node_[each.node]);
     client.group = group_count_;
     if (!each.group.empty()) client.group = groups_.emplace(each.group, group_count_).first->second;
     group_count_ += client.group == group_count_ ? 1 : 0;
   }
 }
 
-// --- waiting ---
-
-void AccountKeeper::Wait::begin(int64_t now_ns) {
-  if (since_ns < 0) since_ns = now_ns;
-  sign_ns = now_ns;
-}
-
-void AccountKeeper::Wait::end(int64_t now_ns) {
-  if (since_ns >= 0 && now_ns - since_ns > longest.length_ns)
-    longest = {.from_ns = since_ns, .length_ns = now_ns - since_ns};
-  since_ns = -1;
-}
-
-void AccountKeeper::stop(Client& client, int64_t now_ns) {
-  const auto number = static_cast<uint32_t>(&client - clients_.data());
-  for (const size_t index : client.logs) {
-    Log& log = logs_[index];
-    if (const auto writing = log.writing.find(number); writing != log.writing.end()) {
-      Wait& wait = writing->second.wait;
-      wait.end(std::exchange(writing->second.pending, 0) > 0 ? now_ns : wait.sign_ns);
-    }
-    for (auto& [group, progress] : log.progress)
-      if (progress.reader == number) progress.wait.end(now_ns);
-  }
-  const bool still_waits = client.pending > 0 || reads(client.account.type);
-  client.wait.end(still_waits ? now_ns : client.wait.sign_ns);
-  client.pending = 0;
-  client.is_at_work = false;
-}
-
 void AccountKeeper::on(const Moment& moment, const history::NodeCrashed&) {
-  if (Client* client = client_of(moment.header.node)) stop(*client, moment.header.time_ns);
+  if (Client* client = client_of(moment.header.node)) client->is_at_work = false;
 }
 
 void AccountKeeper::on(const Moment& moment, const history::ClientStarted&) {
@@ -73,7 +42,7 @@ void AccountKeeper::on(const Moment& moment, const history::ClientStarted&) {
 void AccountKeeper::on(const Moment& moment, const history::ClientStopped& event) {
   Client* client = client_of(moment.header.node);
   if (client == nullptr) return;
-  stop(*client, moment.header.time_ns);
+  client->is_at_work = false;
   if (has_failed(event) && client->account.type != ClientType::kApplication)
     client->account.ended_with = event.reason;
 }
@@ -81,25 +50,8 @@ void AccountKeeper::on(const Moment& moment, const history::ClientStopped& event
 // --- producers ---
 
 void AccountKeeper::on(const Moment& moment, const RecordSent& sent) {
-  const PartitionHistory& log = sent.log;
-  Log& known = log_of(log);
-  for (const uint32_t number : *known.consumers) {
-    Client& consumer = clients_[number];
-    const bool reads_now =
-        consumer.account.type == ClientType::kConsumer || consumer.account.read > 0;
-    if (!consumer.is_at_work || !reads_now) continue;
-    consumer.wait.begin(moment.header.time_ns);
-    known.progress[consumer.group].wait.begin(moment.header.time_ns);
-  }
-  Client* client = client_of(moment.header.node);
-  if (client == nullptr) return;
-  ++client->account.sent;
-  ++client->pending;
-  client->wait.begin(moment.header.time_ns);
-  Writing& writing = known.writing[static_cast<uint32_t>(client - clients_.data())];
-  if (writing.wait.sign_ns == 0) client->logs.insert(log.number());
-  ++writing.pending;
-  writing.wait.begin(moment.header.time_ns);
+  log_of(sent.log);
+  if (Client* client = client_of(moment.header.node)) ++client->account.sent;
 }
 
 void AccountKeeper::on(const Moment& moment, const SendResolved& resolved) {
@@ -107,18 +59,6 @@ void AccountKeeper::on(const Moment& moment, const SendResolved& resolved) {
   Client* client = client_of(moment.header.node);
   if (client == nullptr) return;
   const int64_t now_ns = moment.header.time_ns;
-  const auto resolve = [&](Wait& wait, uint64_t& pending) {
-    pending -= pending > 0 ? 1 : 0;
-    if (send.outcome != SendOutcome::kAcked) {
-      wait.sign_ns = now_ns;
-      return;
-    }
-    wait.end(now_ns);
-    if (pending > 0) wait.begin(now_ns);
-  };
-  resolve(client->wait, client->pending);
-  Writing& writing = logs_[send.log].writing[static_cast<uint32_t>(client - clients_.data())];
-  resolve(writing.wait, writing.pending);
   if (send.outcome == SendOutcome::kAcked) {
     ++client->account.acked;
     client->latency.add(now_ns - send.invoked.header.time_ns);
@@ -132,7 +72,6 @@ void AccountKeeper::on(const Moment& moment, const history::SendRefused& event) 
   if (client == nullptr) return;
   ++client->account.sent;
   ++client->account.refused[event.error];
-  client->wait.begin(moment.header.time_ns);
 }
 
 void AccountKeeper::on(const Moment&, const InPartition<history::OldTimestamp>& old) {
@@ -144,9 +83,7 @@ void AccountKeeper::on(const Moment&, const InPartition<history::OldTimestamp>& 
 
 AccountKeeper::Progress& AccountKeeper::take_over(Client& client, const PartitionHistory& log) {
   Progress& progress = log_of(log).progress[client.group];
-  const auto number = static_cast<uint32_t>(&client - clients_.data());
-  if (std::exchange(progress.reader, number) != number || progress.position < 0)
-    client.logs.insert(log.number());
+  progress.reader = static_cast<uint32_t>(&client - clients_.data());
   return progress;
 }
 
@@ -170,10 +107,6 @@ void AccountKeeper::on(const Moment& moment, const ReaderPolled& polled) {
   if (event.high_watermark > from)
     account.lag_max = std::max(account.lag_max, static_cast<uint64_t>(event.high_watermark - from));
   client->is_at_work = true;
-  for (Wait* wait : {&client->wait, &progress.wait}) {
-    wait->end(moment.header.time_ns);
-    if (event.high_watermark > end) wait->begin(moment.header.time_ns);
-  }
 }
 
 void AccountKeeper::on(const Moment& moment,
@@ -191,8 +124,6 @@ void AccountKeeper::on(const Moment& moment,
     // written there since the group began.
     progress.known_ns = now_ns - began_ns > kStartsWithinNs ? began_ns : now_ns;
   }
-  if (event.offset >= log.end_offset())
-    progress.wait.since_ns = -1;  // earlier records are not meant for it
   progress.position = event.offset;
 }
 
@@ -202,7 +133,6 @@ void AccountKeeper::on(const Moment& moment, const InPartition<history::PassedOv
   if (client == nullptr || !reads(client->account.type)) return;
   Progress& progress = log_of(log).progress[client->group];
   progress.passed.add(event.offset, event.end_offset, 0);
-  progress.wait.end(moment.header.time_ns);
 }
 
 // The application never received these records, so their next read is the first one; unless other
@@ -231,17 +161,20 @@ void AccountKeeper::on(const Moment& moment, const history::WorkBegan& event) {
   Client* client = client_of(moment.header.node);
   if (client == nullptr) return;
   client->worked += static_cast<uint64_t>(event.records);
-  if (!reads(client->account.type)) return;
-  // Records from its buffer end a silence, too.
-  client->wait.end(moment.header.time_ns);
-  for (const size_t number : client->logs)
-    for (const auto& each : event.ends)
-      if (const TopicPartition& name = *logs_[number].name;
-          name.partition == each.partition && name.topic == each.topic)
-        logs_[number].progress[client->group].wait.end(moment.header.time_ns);
 }
 
 // --- logs ---
+
+void AccountKeeper::on(const Moment& moment, const history::LogAppended& event) {
+  const PartitionState& partition = cluster().at(event);
+  if (partition.leader().node == moment.header.node)
+    leaders_ends_[partition] = next_offset(event.batch.last_offset);
+}
+
+void AccountKeeper::on(const Moment&, const history::LeaderBegan& event) {
+  const PartitionState& partition = cluster().at(event);
+  if (event.epoch >= partition.leader().epoch) leaders_ends_[partition] = event.end_offset;
+}
 
 void AccountKeeper::on(const Moment& moment, const InPartition<history::LogStartMoved>& in_log) {
   const auto& [log, event] = in_log;
@@ -291,7 +224,7 @@ bool AccountKeeper::Log::was_cut(Offset offset, uint32_t incarnation) const {
 
 void AccountKeeper::on(const Moment&, const ByReader<history::ReadThrough>& by_reader) {
   const auto& [log, reader, event] = by_reader;
-  log_of(log).uncommitted = log.end_offset() - event.end_offset;
+  log_of(log).shown_end = event.end_offset;
 }
 
 // --- the end ---
@@ -301,7 +234,7 @@ Account AccountKeeper::close(const ClientHistory& history, const PartitionHistor
   std::vector<const PartitionHistory*> by_number(logs.size());
   for (const PartitionHistory& log : logs.all()) by_number[log.number()] = &log;
   std::vector<Client> clients = clients_;
-  close_reading(by_number, end_ns, clients);
+  close_reading(by_number, clients);
   close_losses(history, by_number, records, clients);
   close_order(history, end_ns, clients);
   for (const auto& [node, counts] : records.clients) {
@@ -316,13 +249,11 @@ Account AccountKeeper::close(const ClientHistory& history, const PartitionHistor
     if (counts.was_fenced && own.type != ClientType::kApplication)
       own.ended_with = "it was fenced, and lost its transactional.id";
   }
-  close_waits(by_number, end_ns, clients);
   Account account;
   for (Client& client : clients) {
     if (writes(client.account.type)) {
       client.account.in_doubt =
           client.account.sent - client.account.acked - client.account.refused_count();
-      client.wait.end(client.pending > 0 ? end_ns : client.wait.sign_ns);
       client.account.latency_p50_ns = client.latency.percentile(50);
       client.account.latency_p99_ns = client.latency.percentile(99);
       client.account.latency_max_ns = client.latency.max();
@@ -330,7 +261,6 @@ Account AccountKeeper::close(const ClientHistory& history, const PartitionHistor
     // Fetched records may still be in the buffer of a slow consumer.
     if (client.worked > 0) client.account.read = std::min(client.account.read, client.worked);
     client.account.read_again = std::min(client.account.read_again, client.account.read);
-    client.account.longest_silence = client.wait.longest;
     account.push_back(std::move(client.account));
   }
   return account;
@@ -354,9 +284,8 @@ uint64_t AccountKeeper::Progress::missed(const PartitionHistory& log, Offset fro
   return count;
 }
 
-void AccountKeeper::close_reading(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
+void AccountKeeper::close_reading(const std::vector<const PartitionHistory*>& logs,
                                   std::vector<Client>& clients) const {
-  std::vector<bool> is_behind(clients.size());
   for (size_t number = 0; number < logs_.size(); ++number) {
     const Offset log_end = logs[number]->end_offset();
     for (const auto& [group, progress] : logs_[number].progress) {
@@ -370,32 +299,9 @@ void AccountKeeper::close_reading(const std::vector<const PartitionHistory*>& lo
       const Offset position = std::min(progress.position, log_end);
       reader.account.skipped += progress.missed(*logs[number], seen, position);
       if (!reader.is_at_work || log_end <= position) continue;
-      is_behind[progress.reader] = true;
       reader.account.lag_max =
           std::max(reader.account.lag_max, static_cast<uint64_t>(log_end - position));
     }
-  }
-  for (size_t i = 0; i < clients.size(); ++i)
-    if (reads(clients[i].account.type))
-      clients[i].wait.end(is_behind[i] ? end_ns : clients[i].wait.sign_ns);
-}
-
-void AccountKeeper::close_waits(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
-                                std::vector<Client>& clients) const {
-  for (size_t number = 0; number < logs_.size(); ++number) {
-    const TopicPartition& name = logs[number]->name();
-    const auto close = [&](Wait wait, uint32_t client, bool still_waits) {
-      wait.end(still_waits ? end_ns : wait.sign_ns);
-      if (wait.longest.length_ns <= 0) return;
-      PartitionSilence& known = clients[client].account.partition_silences[name.topic];
-      if (wait.longest.length_ns > known.silence.length_ns)
-        known = {.partition = name.partition, .silence = wait.longest};
-    };
-    for (const auto& [client, writing] : logs_[number].writing)
-      close(writing.wait, client, writing.pending > 0);
-    for (const auto& [group, progress] : logs_[number].progress)
-      if (progress.position >= 0)
-        close(progress.wait, progress.reader, progress.position < logs[number]->end_offset());
   }
 }
 
@@ -405,9 +311,17 @@ void AccountKeeper::close_losses(const ClientHistory& history,
                                  const std::vector<const PartitionHistory*>& logs,
                                  const RecordCounts& records, std::vector<Client>& clients) const {
   std::vector<int64_t> tails(logs_.size());
+  const auto end_of = [&](const Send& send) {
+    const PartitionState& partition = cluster().at(send.request);
+    return partition.epochs.empty() ? logs[send.log]->end_offset() : leaders_ends_[partition];
+  };
   const auto is_lost = [&](const Send& send, Fate::Kind fate) {
     const Log& known = logs_[send.log];
-    if (fate == Fate::kUnseenTail) return ++tails[send.log] > known.uncommitted;
+    if (fate == Fate::kUnseenTail) return ++tails[send.log] > end_of(send) - known.shown_end;
+    // The ack of a replaced leader gives a record no place in the partition.
+    if (fate == Fate::kUnseen && send.request.acks != 0 &&
+        (send.placed_at < 0 || send.placed_at >= end_of(send)))
+      return true;
     if (fate == Fate::kLost || fate == Fate::kFound || send.placed_at < 0)
       return fate == Fate::kLost;
     return known.was_cut(send.placed_at, send.placed_in) ||
@@ -458,10 +372,7 @@ AccountKeeper::Client* AccountKeeper::client_of(int32_t node) {
 
 AccountKeeper::Log& AccountKeeper::log_of(const PartitionHistory& log) {
   while (logs_.size() <= log.number()) logs_.emplace_back();
-  Log& known = logs_[log.number()];
-  known.name = &log.name();
-  if (known.consumers == nullptr) known.consumers = &consumers_[log.name().topic];
-  return known;
+  return logs_[log.number()];
 }
 
 }  // namespace faultline::check

@@ -16,6 +16,7 @@
 #include "model/check/account.h"
 #include "model/check/duration_counts.h"
 #include "model/check/read_offsets.h"
+#include "model/state/by_partition.h"
 #include "model/state/event_bus.h"
 #include "model/state/partition_histories.h"
 
@@ -23,7 +24,7 @@ namespace faultline::check {
 
 struct RecordCounts;
 
-class AccountKeeper {
+class AccountKeeper : public ClusterReader {
  public:
   explicit AccountKeeper(const std::vector<AccountedClient>& clients);
 
@@ -39,6 +40,8 @@ class AccountKeeper {
   void on(const Moment& moment, const history::ClientStarted&);
   void on(const Moment& moment, const history::ClientStopped& event);
   void on(const Moment& moment, const InPartition<history::LogStartMoved>& event);
+  void on(const Moment& moment, const history::LogAppended& event);
+  void on(const Moment& moment, const history::LeaderBegan& event);
   void on(const Moment& moment, const TailRemoved& event);
   void on(const Moment& moment, const ByReader<history::ReadThrough>& event);
   void on(const Moment& moment, const history::NodeCrashed&);
@@ -51,32 +54,18 @@ class AccountKeeper {
                 const RecordCounts& records, int64_t end_ns) const;
 
  private:
-  // A wait that began at `since_ns`; negative: none is in progress. `sign_ns` is the last time at
-  // which the wait was known to continue.
-  struct Wait {
-    int64_t since_ns = -1;
-    int64_t sign_ns = 0;
-    Silence longest;
-
-    void begin(int64_t now_ns);
-    void end(int64_t now_ns);
-  };
   struct Client {
     ClientAccount account;
     uint32_t group = 0;  // index of its group, if it reads
     bool is_at_work = false;
-    Wait wait;             // a producer waits for an ack, a consumer for a record
-    uint64_t pending = 0;  // unanswered sends
-    uint64_t worked = 0;   // records, if its application takes time for them
+    uint64_t worked = 0;  // records, if its application takes time for them
     DurationCounts latency;
-    std::set<size_t> logs;  // those in which it may wait
   };
   // The progress of a group in one partition.
   struct Progress {
     // Returns how many records in the unread range [from, end) it should have read.
     uint64_t missed(const PartitionHistory& log, Offset from, Offset end) const;
 
-    Wait wait;  // for a record of this partition
     ReadOffsets read;
     ReadOffsets passed;    // offsets without a record for it: markers and aborted records
     Offset position = -1;  // offset of the next record
@@ -85,11 +74,6 @@ class AccountKeeper {
     // Records below `begin` count as missed only if they were acked after this time.
     int64_t known_ns = 0;
   };
-  // A producer in one partition.
-  struct Writing {
-    Wait wait;
-    uint64_t pending = 0;
-  };
   struct Log {
     // Returns whether a cut removed the record that was at `offset` in this incarnation.
     bool was_cut(Offset offset, uint32_t incarnation) const;
@@ -97,12 +81,9 @@ class AccountKeeper {
     // (incarnation that the cut ended, first offset removed), both ascending. A later cut replaces
     // those that removed less.
     std::vector<std::pair<uint32_t, Offset>> cuts;
-    const TopicPartition* name = nullptr;
-    const std::vector<uint32_t>* consumers = nullptr;  // clients that read its topic
-    std::map<uint32_t, Progress> progress;             // by group
-    std::map<uint32_t, Writing> writing;               // by client
-    int64_t uncommitted = 0;  // offsets behind the end that the last reader was shown
-    int64_t made_ns = 0;      // when it was created again after a deletion
+    std::map<uint32_t, Progress> progress;  // by group
+    Offset shown_end = 0;                   // the end that the last reader was shown
+    int64_t made_ns = 0;                    // when it was created again after a deletion
     bool has_old_timestamps = false;
     // Unread records that retention.ms deleted, by offset. Only those that were sent before this
     // time had been in the log for so long.
@@ -119,23 +100,20 @@ class AccountKeeper {
   bool was_deleted_for_its_timestamp(const Send& send) const;
   // Returns the progress of the client's group, and makes the client its reader.
   Progress& take_over(Client& client, const PartitionHistory& log);
-  void stop(Client& client, int64_t now_ns);
-  void close_reading(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
+  void close_reading(const std::vector<const PartitionHistory*>& logs,
                      std::vector<Client>& clients) const;
-  void close_waits(const std::vector<const PartitionHistory*>& logs, int64_t end_ns,
-                   std::vector<Client>& clients) const;
   void close_losses(const ClientHistory& history, const std::vector<const PartitionHistory*>& logs,
                     const RecordCounts& records, std::vector<Client>& clients) const;
   void close_order(const ClientHistory& history, int64_t end_ns,
                    std::vector<Client>& clients) const;
 
   std::vector<Client> clients_;
-  std::map<std::string, std::vector<uint32_t>> consumers_;  // by topic
   IndexedMap<int32_t, uint32_t> by_node_;
   uint32_t group_count_ = 0;
   std::map<std::string, uint32_t> groups_;                     // by name
   std::map<std::pair<uint32_t, std::string>, int64_t> began_;  // by group and topic
   std::deque<Log> logs_;                                       // by PartitionHistory::number()
+  mutable ByPartition<Offset> leaders_ends_;                   // a look-up adds a missing entry
   std::set<EventId> old_sends_;                                // of records with old timestamps
 };
 

@@ -95,15 +95,9 @@ class CompactionChecker final : public PropertyChecker {
   void on(const Moment&, const history::LogTransaction& event) {
     if (keyed_.empty()) return;
     const TopicPartition id{event.topic, event.partition};
-    transactional_.insert(id);
     if (event.state == history::LogTransaction::kCommitted)
       committed_[id][event.end_offset] = event.first_offset;
   }
-  void on(const Moment&, const RecordsLost& lost) {
-    has_lost_transactions_ |= lost.partition.topic == "__transaction_state";
-  }
-
-  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
 
   // --- what was read ---
   void on(const Moment& moment, const RecordRead& record) {
@@ -224,7 +218,7 @@ class CompactionChecker final : public PropertyChecker {
   // Once its coordinator has lost records, a transaction may end otherwise in a partition than its
   // producer was told.
   bool is_in_doubt(const PartitionHistory& log) const {
-    return has_lost_transactions_ && transactional_.contains(log.name());
+    return excused().find(Excuse::kLostOutcomes, log.name().topic, 0) != nullptr;
   }
 
   // The partition ends at `end` now. A transaction whose marker was lost may never be committed.
@@ -263,7 +257,7 @@ class CompactionChecker final : public PropertyChecker {
       count_check();
       // The value may have been in transit for a while.
       const int64_t waited_ms = (moment.header.time_ns - met->second.time_ns) / kMillisecond;
-      const int64_t wrong_ms = clocks_.of_brokers_ns() / kMillisecond;
+      const int64_t wrong_ms = excused().amount(Excuse::kBrokerClocks) / kMillisecond;
       if (excuses("wrong-clock",
                   wrong_ms > 0 && waited_ms + wrong_ms >= keyed.delete_retention_ms / 2))
         continue;
@@ -283,9 +277,6 @@ class CompactionChecker final : public PropertyChecker {
   std::map<ReaderKey, Reader> readers_;
   std::vector<Missed> missed_;
   ByPartition<const PartitionHistory*> logs_;  // those with keys
-  std::set<TopicPartition> transactional_;
-  bool has_lost_transactions_ = false;
-  WrongClocks clocks_;
 };
 
 }  // namespace

@@ -75,7 +75,9 @@ class CommitsChecker final : public PropertyChecker {
     commits_.erase(found);
     if (may_be_kept(event.error)) return;
     // A coordinator that has lost records may commit what its producer takes for aborted.
-    if (excuses("internal-records-lost", has_lost_transactions_ && event.error == "ABORTED"))
+    if (excuses("internal-records-lost",
+                event.error == "ABORTED" &&
+                    excused().find(Excuse::kLostOwnCommits, commit.group, 0) != nullptr))
       return;
     const bool is_kept = event.error.empty();
     count_check();
@@ -108,7 +110,6 @@ class CommitsChecker final : public PropertyChecker {
       expired_.erase(place);
     }
   }
-  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
   // In a transaction, a commit need not name a member.
   void on(const Moment& moment, const history::TransactionBegun&) {
     transactional_.insert(moment.header.node);
@@ -124,11 +125,12 @@ class CommitsChecker final : public PropertyChecker {
     if (values.empty()) return;
     count_check();
     constexpr int64_t kMillisecond = 1'000'000;
+    const int64_t least_ms =
+        bounds().offsets_retention_ms.value_or(event.retention_ms) - kClocksDifferMs;
     const int64_t age_ms = (moment.header.time_ns - values.back().kept_ns) / kMillisecond;
-    if (values.back().answered == 0 || !values.back().is_members ||
-        age_ms >= event.retention_ms - kClocksDifferMs ||
-        excuses("wrong-clock", age_ms + clocks_.of_brokers_ns() / kMillisecond >=
-                                   event.retention_ms - kClocksDifferMs))
+    if (values.back().answered == 0 || !values.back().is_members || age_ms >= least_ms ||
+        excuses("wrong-clock",
+                age_ms + excused().amount(Excuse::kBrokerClocks) / kMillisecond >= least_ms))
       return;
     violated(
         finding_in_group(moment, place, "committed-offset-retained",
@@ -160,13 +162,15 @@ class CommitsChecker final : public PropertyChecker {
   // The lost records may include commits, and generations, which then restart. Other checkers judge
   // whether that was permitted.
   void on(const Moment& moment, const RecordsLost& lost) {
-    const TopicPartition& partition = lost.partition;
-    has_lost_transactions_ |= partition.topic == "__transaction_state";
-    if (partition.topic != kOffsetsTopic) return;
-    for (const auto& [place, values] : values_) lost_[place] = moment.place;
-    newest_generation_.clear();
-    owners_.clear();
-    strangers_.clear();
+    if (lost.partition.topic != kOffsetsTopic) return;
+    const auto is_hit = [&](const std::string& group) {
+      return excused().find(Excuse::kLostOffsets, group, moment.header.time_ns) != nullptr;
+    };
+    for (const auto& [place, values] : values_)
+      if (is_hit(place.first)) lost_[place] = moment.place;
+    std::erase_if(newest_generation_, [&](const auto& each) { return is_hit(each.first); });
+    std::erase_if(owners_, [&](const auto& each) { return is_hit(each.first.first); });
+    std::erase_if(strangers_, [&](const auto& each) { return is_hit(each.first); });
   }
 
  private:
@@ -271,7 +275,6 @@ class CommitsChecker final : public PropertyChecker {
   std::map<Place, Owner> owners_;
   std::map<std::pair<std::string, std::string>, Member> members_;  // (group, member)
   std::map<std::string, std::vector<Stranger>> strangers_;         // by group
-  bool has_lost_transactions_ = false;
   std::set<std::string> deleted_topics_;
   std::set<int32_t> transactional_;    // nodes that write in transactions
   std::map<EventId, Commit> commits_;  // not answered yet
@@ -279,7 +282,6 @@ class CommitsChecker final : public PropertyChecker {
   std::map<EventId, std::pair<uint64_t, std::string>> asked_;  // unanswered: place and group
   std::map<Place, uint64_t> lost_;  // when commits may have been lost, if there was none since
   std::set<Place> expired_;         // without a commit since
-  WrongClocks clocks_;
 };
 
 class ResumptionChecker final : public PropertyChecker {

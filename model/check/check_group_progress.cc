@@ -184,7 +184,6 @@ class ProgressChecker final : public MembersChecker {
   }
   void on(const Moment&, const RecordsLost& lost) {
     const TopicPartition& partition = lost.partition;
-    may_hang_ |= partition.topic == "__transaction_state";
     lost_.insert(partition);
     acked_.erase(partition);
   }
@@ -228,6 +227,8 @@ class ProgressChecker final : public MembersChecker {
     if (event.reason != history::RunEnded::kDone || tail_ns_ == INT64_MAX) return;
     for (const auto& [group, topics] : members().topics()) {
       if (excuses("overworked-group", pace_.overworked.contains(group))) continue;
+      if (excuses("topic-deleted", excused().find(Excuse::kDeletedOutput, group, 0) != nullptr))
+        continue;
       needed_ = Bound("session.timeout.ms", sessions_ns_[group]) +
                 bounds().request.at_least(bound_ns_) +
                 bounds().joining.at_least(bounds().service.ns());
@@ -300,7 +301,9 @@ class ProgressChecker final : public MembersChecker {
     // A transaction stays open forever if its coordinator has lost it, or if its marker is lost.
     const auto stable = stable_.find(place.second);
     const bool may_hang =
-        (may_hang_ || lost_.contains(place.second)) && members().reads_committed(place);
+        (excused().find(Excuse::kLostOutcomes, place.second.topic, 0) != nullptr ||
+         lost_.contains(place.second)) &&
+        members().reads_committed(place);
     if (excuses("marker-lost",
                 may_hang && (stable == stable_.end() || reached_[place] >= stable->second)))
       return;
@@ -355,7 +358,6 @@ class ProgressChecker final : public MembersChecker {
   IndexedMap<std::pair<Reader, Place>, Offset> reached_by_;
   std::set<Reader> committing_;              // since their last abort
   std::map<TopicPartition, Offset> stable_;  // the last stable offset in replies to readers
-  bool may_hang_ = false;                    // any transaction: coordinators have lost records
   std::set<TopicPartition> lost_;            // partitions that have lost records
   IndexedMap<Place, int64_t> advanced_ns_;   // when the group last made progress
 };
@@ -395,11 +397,7 @@ class WindowsChecker final : public MembersChecker {
     for (const history::PolledRecord& record : event.records)
       times.insert_or_assign(record.offset, record.timestamp_ms);
   }
-  void on(const Moment&, const RecordsLost& lost) {
-    const TopicPartition& partition = lost.partition;
-    has_lost_offsets_ |= partition.topic == kOffsetsTopic;
-    lost_.insert(partition);
-  }
+  void on(const Moment&, const RecordsLost& lost) { lost_.insert(lost.partition); }
   void on(const Moment& moment, const history::RunEnded& event) {
     if (event.reason != history::RunEnded::kDone) return;
     for (const auto& [place, counted] : counted_) judge(moment, place, counted);
@@ -460,7 +458,9 @@ class WindowsChecker final : public MembersChecker {
                    "window-count-correct", fmt::format("the log has {} records", records),
                    fmt::format("the application counted {}", count.records));
     if (count.event != 0) wrong.events.insert(wrong.events.begin(), count.event);
-    if (!excuses("internal-records-lost", has_lost_offsets_) && !lost_.contains(place.second))
+    if (!excuses("internal-records-lost",
+                 excused().find(Excuse::kLostOffsets, place.first, 0) != nullptr) &&
+        !lost_.contains(place.second))
       return violated(std::move(wrong));
     wrong.kind = Finding::Kind::kNote;
     wrong.observed += "; records or committed offsets were lost";
@@ -473,7 +473,6 @@ class WindowsChecker final : public MembersChecker {
   std::map<TopicPartition, std::map<Offset, int64_t>> times_ms_;
   IndexedMap<Place, int64_t> read_ms_;  // the timestamp of the last record
   bool is_slow_ = false;                // a reader works on its records
-  bool has_lost_offsets_ = false;       // committed by groups
   std::set<TopicPartition> lost_;       // partitions that have lost records
 };
 

@@ -59,7 +59,9 @@ class KeptMembersChecker final : public PropertyChecker {
       return;
     const std::vector<int32_t> nodes = needed_by(moment.header.node);
     if (excuses("recent-fault", nodes.empty())) return;
-    const int64_t changed_ns = std::max(moved_ns_, refused_ns);
+    int64_t changed_ns = std::max(moved_ns_, refused_ns);
+    for (const PartitionState& each : cluster().partitions_of(kOffsetsTopic))
+      changed_ns = std::max(changed_ns, sources_.reach.waits_for_disk_until(each));
     // A fault may delay an assignment until the session has expired.
     const bool was_never_disturbed =
         sources_.reach.sound_since(nodes) <= member.joining_ns && changed_ns < member.assigned_ns;

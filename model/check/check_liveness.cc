@@ -288,6 +288,13 @@ class LivenessChecker final : public PropertyChecker {
     if (excuses("error-demanded", std::ranges::any_of(bounds().demanded_errors, is_its_error)))
       return;
     if (send.outcome == SendOutcome::kFailed && excuses("rival-producer", has_rivals(send))) return;
+    const auto is_forgotten = [&](const auto& id) {
+      return id.second.contains(send.invoked.header.node) &&
+             excused().find(Excuse::kLostDecisions, id.first, 0) != nullptr;
+    };
+    if (send.outcome != SendOutcome::kAcked && !is_late(moment, line, send) &&
+        excuses("internal-records-lost", std::ranges::any_of(sharers_, is_forgotten)))
+      return;
     count_check();
     if (send.outcome == SendOutcome::kAcked && !is_late(moment, line, send)) return;
     if (!is_late(moment, line, send) &&

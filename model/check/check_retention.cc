@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // S4. Retention deletes only what has been in the log for long enough, by true time, or if the log
 // is too large, and never brings deleted records back. If a log was opened under a wrong clock, or
-// if its producers have wrong clocks, the broker cannot know the age of a record, and nothing is
-// judged.
+// if its producers have wrong clocks, the broker cannot know the age of a record, so it may be
+// wrong by as much.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -26,11 +26,7 @@ class RetentionChecker final : public PropertyChecker {
     longest_ns = std::max(longest_ns, moment.header.time_ns - resolved.send.invoked.header.time_ns);
   }
   void on(const Moment& moment, const ClockWentWrong& event) {
-    clocks_.note(moment, event);
     if (!event.is_of_client) ++wrong_clocks_[moment.header.node];
-  }
-  void on(const Moment& moment, const RecordSent& sent) {
-    clocks_.note_write(moment, sent.send.request.topic);
   }
 
   void on(const Moment&, const InPartition<history::OldTimestamp>& old) {
@@ -52,7 +48,8 @@ class RetentionChecker final : public PropertyChecker {
   }
 
   void on(const Moment& moment, const InLog<history::LogStartMoved>& in_log) {
-    const auto& [log, event] = in_log;
+    const PartitionHistory& log = in_log.log;
+    const history::LogStartMoved event = with_known_limits(in_log.event);
     Sequence<Appended>& batches = batches_[log];
     int64_t youngest_ns = -1;
     while (!batches.empty() && batches.front().base_offset < event.start_offset) {
@@ -73,7 +70,9 @@ class RetentionChecker final : public PropertyChecker {
     const bool is_too_much =
         event.retention_bytes >= 0 && event.bytes_left >= event.retention_bytes;
     if (is_too_much) return;
-    const int64_t wrong_ms = clocks_.of_topic_ns(event.topic) / 1'000'000;
+    const int64_t wrong_ms = (excused().amount(Excuse::kBrokerClocks) +
+                              excused().amount(Excuse::kTimestamps, event.topic)) /
+                             1'000'000;
     const bool seems_old =
         event.retention_ms >= 0 && age_ms + age_ms / 2 + slack_ms + wrong_ms >= event.retention_ms;
     if (is_old || excuses("wrong-clock", seems_old && is_clock_in_doubt(log))) {
@@ -105,9 +104,20 @@ class RetentionChecker final : public PropertyChecker {
   // drift.
   static constexpr int64_t kSlackMs = 10'000;
 
+  // A broker may go by any value that the scenario gives the topic, but by no other.
+  history::LogStartMoved with_known_limits(history::LogStartMoved event) const {
+    const auto known = bounds().retentions.find(event.topic);
+    if (known == bounds().retentions.end()) return event;
+    const auto& [ms, bytes] = known->second;
+    if (std::ranges::count(ms, event.retention_ms) == 0) event.retention_ms = ms.front();
+    if (std::ranges::count(bytes, event.retention_bytes) == 0)
+      event.retention_bytes = bytes.front();
+    return event;
+  }
+
   bool is_clock_in_doubt(const PartitionHistory& log) const {
     const bool has_others = wrong_clocks_.size() > wrong_clocks_.count(log.node);
-    const bool has_writer = clocks_.of_topic_ns(log.name().topic) > clocks_.of_brokers_ns();
+    const bool has_writer = excused().amount(Excuse::kTimestamps, log.name().topic) > 0;
     return has_others || has_writer || has_wrong_times_.contains(&log);
   }
 
@@ -134,7 +144,6 @@ class RetentionChecker final : public PropertyChecker {
               .events = {moment.header.id}});
   }
 
-  WrongClocks clocks_;
   std::map<int32_t, int> wrong_clocks_;  // by broker
   std::set<const PartitionHistory*> has_wrong_times_;
   std::map<const PartitionHistory*, int64_t> ages_ms_;  // greatest age of a record when it was sent

@@ -13,7 +13,6 @@
 
 #include "model/check/finding.h"
 #include "model/state/event_bus.h"
-#include "model/state/wrong_clocks.h"
 
 namespace faultline::check {
 
@@ -46,25 +45,25 @@ class PropertyChecker : public Checker {
   }
 
  protected:
-  void count_check(uint64_t count = 1) {
-    (result_.switched_off ? result_.excused[*result_.switched_off] : result_.checks) += count;
-  }
+  void count_check(uint64_t count = 1) { result_.checks += count; }
   // Returns `applies`, and counts the case if it does.
   bool excuses(ExemptionId reason, bool applies = true) {
     if (applies) ++result_.excused[reason];
     return applies;
   }
   void violated(Finding finding) {
-    if (result_.switched_off) return;
     finding.kind = Finding::Kind::kViolation;
     ++result_.violations;
     // Counted by topic: if a topic is deleted, its violations are dismissed (see CheckSuite).
     uint64_t& count = result_.violations_in[finding.subject.partition.topic];
-    if (++count <= PropertyResult::kFindingsMax) result_.findings.push_back(std::move(finding));
+    if (++count <= PropertyResult::kFindingsMax)
+      return result_.findings.push_back(std::move(finding));
+    Finding& latest = result_.latest_in[finding.subject.partition.topic];
+    latest = std::move(finding);
   }
   // For a promise of progress. If the bound ends `early_ns` from now, the run is too short to tell.
   void overdue(Finding finding, const Bound& bound, int64_t early_ns = 0) {
-    if (result_.switched_off || is_too_short(early_ns)) return;
+    if (is_too_short(early_ns)) return;
     finding.bound = bound.text();
     violated(std::move(finding));
   }
@@ -76,7 +75,6 @@ class PropertyChecker : public Checker {
   // reported.
   void rehearse(const EndProposed& end, const auto& judge_end) {
     PropertyResult real = std::exchange(result_, {});
-    result_.switched_off = real.switched_off;
     judge_end(history::RunEnded{std::string(history::RunEnded::kDone)});
     end.is_undecided |= result_.too_short_ns > 0 && result_.violations == 0 && real.violations == 0;
     result_ = std::move(real);
@@ -89,8 +87,16 @@ class PropertyChecker : public Checker {
     keep(std::move(finding), permitted_findings_);
   }
   void note(Finding finding) { keep(std::move(finding), notes_); }
-  // Ignores everything that is reported from now on.
-  void switch_off(ExemptionId reason) { result_.switched_off = reason; }
+  // Reports a violation, unless a loss in an internal topic explains it: then it stays as a note.
+  void violated_unless(const Excuse* loss, Finding finding) {
+    constexpr ExemptionId kReason = "internal-records-lost";
+    if (!excuses(kReason, loss != nullptr)) return violated(std::move(finding));
+    permit("exceptions to \"" + std::string(result_.property.name) +
+           "\": " + std::string(kReason.sentence));
+    finding.kind = Finding::Kind::kNote;
+    finding.events.insert(finding.events.begin(), loss->cause);
+    note(std::move(finding));
+  }
 
  private:
   void keep(Finding finding, uint64_t& count) {
@@ -111,8 +117,8 @@ class Judge final : public PropertyChecker {
   using PropertyChecker::overdue;
   using PropertyChecker::PropertyChecker;
   using PropertyChecker::rehearse;
-  using PropertyChecker::switch_off;
   using PropertyChecker::violated;
+  using PropertyChecker::violated_unless;
 };
 
 // Returns a finding that has been true since this event, which also shows it.

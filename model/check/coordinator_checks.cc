@@ -81,10 +81,11 @@ void CoordinatorChecks::on(const Moment& moment, const history::IdentityLost& ev
   if (fencing_.excuses("replaced-coordinator",
                        replaced_.has_any_since(moment.header.time_ns - bounds().response.ns())))
     return;
-  fencing_.violated(finding_at(moment, {.name = "transactional.id " + event.id},
-                               "fenced-by-another-producer",
-                               "it keeps its transactional.id: no other producer has asked for it",
-                               "it was fenced as if another producer had taken over the id"));
+  fencing_.violated_unless(
+      loss_of(event.id),
+      finding_at(moment, {.name = "transactional.id " + event.id}, "fenced-by-another-producer",
+                 "it keeps its transactional.id: no other producer has asked for it",
+                 "it was fenced as if another producer had taken over the id"));
 }
 
 void CoordinatorChecks::on(const Moment& moment, const history::IdentityGiven& event) {
@@ -98,7 +99,7 @@ void CoordinatorChecks::on(const Moment& moment, const history::IdentityGiven& e
         fmt::format("only one process has epoch {} of producer {}", event.epoch, event.producer_id),
         "another process got the same epoch");
     finding.events = {owner->second.event, moment.header.id};
-    fencing_.violated(std::move(finding));
+    fencing_.violated_unless(loss_of(event.id), std::move(finding));
   }
   auto& newest = newest_[event.producer_id];
   if (newest.second == 0 || event.epoch > newest.first) newest = {event.epoch, moment.header.id};
@@ -127,7 +128,9 @@ void CoordinatorChecks::on(const Moment& moment, const history::LogTransaction& 
       fmt::format("producer {} writes in epoch {}", event.producer_id, epoch),
       fmt::format("a transaction of epoch {} begins", event.epoch));
   finding.events = {given, moment.header.id};
-  fencing_.violated(std::move(finding));
+  fencing_.violated_unless(
+      excused().find(Excuse::kLostProducer, std::to_string(event.producer_id), 0),
+      std::move(finding));
 }
 
 void CoordinatorChecks::on(const Moment& moment, const Decided& event) {
@@ -170,7 +173,17 @@ void CoordinatorChecks::judge_step(const Moment& moment, const Decided& event, c
       fmt::format("it is in state {}, epoch {}", known.stored.phase, known.stored.epoch),
       fmt::format("its coordinator moves it to state {}, epoch {}", event.phase, event.epoch));
   finding.events = {known.event, moment.header.id};
-  states_.violated(std::move(finding));
+  states_.violated_unless(loss_of(event.id), std::move(finding));
+}
+
+// Returns the shortest timeout of the id's producers. Only the coordinator knows that of a program.
+int64_t CoordinatorChecks::timeout_ms_of(const Decided& event) {
+  int64_t least = wanted_[event.id].empty() ? event.timeout_ms : INT32_MAX;
+  const auto& known = bounds().transaction_timeouts_ns;
+  for (const Life& each : wanted_[event.id])
+    least = std::min<int64_t>(
+        least, known.contains(each.node) ? known.at(each.node) / 1'000'000 : event.timeout_ms);
+  return least;
 }
 
 void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
@@ -201,15 +214,16 @@ void CoordinatorChecks::judge_time(const Moment& moment, const Decided& event) {
   if (event.phase != "PrepareAbort" || is_wanted) return;
   states_.count_check();
   const int64_t age_ns = moment.header.time_ns - since_ns;
-  const int64_t early_ns = int64_t{event.timeout_ms} * 1'000'000 - age_ns - bounds().clocks.ns();
+  const int64_t timeout_ms = timeout_ms_of(event);
+  const int64_t early_ns = timeout_ms * 1'000'000 - age_ns - bounds().clocks.ns();
   if (early_ns <= 0) return judge_forced_abort(moment, event);
-  if (states_.excuses("wrong-clock", early_ns <= clocks_.of_brokers_ns())) return;
+  if (states_.excuses("wrong-clock", early_ns <= excused().amount(Excuse::kBrokerClocks))) return;
   Finding finding =
       finding_at(moment, {.name = "transaction of " + event.id}, "transactions-get-their-time",
-                 fmt::format("its producer has {} ms to end it", event.timeout_ms),
+                 fmt::format("its producer has {} ms to end it", timeout_ms),
                  fmt::format("its coordinator aborts it after {} ms", age_ns / 1'000'000));
   finding.since_ns = since_ns;
-  states_.violated(std::move(finding));
+  states_.violated_unless(loss_of(event.id), std::move(finding));
 }
 
 // In the same epoch, the producer could go on as if its transaction were still open.
@@ -218,7 +232,8 @@ void CoordinatorChecks::judge_forced_abort(const Moment& moment, const Decided& 
   fencing_.count_check();
   const bool is_same = event.producer_id == stored.producer && event.epoch == stored.epoch;
   if (!is_same || stored.phase != "Ongoing" || event.epoch == INT16_MAX) return;
-  fencing_.violated(
+  fencing_.violated_unless(
+      loss_of(event.id),
       finding_at(moment, {.name = "transaction of " + event.id}, "forced-abort-fences", "",
                  fmt::format("node {} aborts it after its timeout, and stays in epoch {}",
                              moment.header.node, event.epoch)));
@@ -235,12 +250,7 @@ void CoordinatorChecks::judge_memory(const Moment& moment, const Decided& event,
                  fmt::format("state {}, epoch {}", known.stored.phase, known.stored.epoch),
                  fmt::format("it found state {}, epoch {}", event.phase, event.epoch));
   finding.events = {known.event, moment.header.id};
-  states_.violated(std::move(finding));
-}
-
-void CoordinatorChecks::switch_off(ExemptionId reason) {
-  fencing_.switch_off(reason);
-  states_.switch_off(reason);
+  states_.violated_unless(loss_of(event.id), std::move(finding));
 }
 
 std::vector<PropertyResult> CoordinatorChecks::results() {

@@ -22,7 +22,6 @@ class CoordinatorChecks final : public Checker {
       : logs_(logs), replaced_(replaced) {}
 
   void on(const Moment&, const history::BrokerStarted&) { has_real_brokers_ = true; }
-  void on(const Moment& moment, const ClockWentWrong& event) { clocks_.note(moment, event); }
   void on(const Moment& moment, const history::ClientStarted& event);
   void on(const Moment& moment, const history::IdentityWanted& event);
   void on(const Moment& moment, const history::IdentityGiven& event);
@@ -32,7 +31,6 @@ class CoordinatorChecks final : public Checker {
   void on(const Moment& moment, const history::LogTransaction& event);
   void on(const Moment& moment, const history::TransactionDecided& event);
 
-  void switch_off(ExemptionId reason);  // see Judge
   std::vector<PropertyResult> results() override;
 
  private:
@@ -59,6 +57,10 @@ class CoordinatorChecks final : public Checker {
     std::vector<State> written;  // since then; a later coordinator may find them in the log
   };
 
+  const Excuse* loss_of(const std::string& id) const {
+    return excused().find(Excuse::kLostDecisions, id, 0);
+  }
+  int64_t timeout_ms_of(const history::TransactionDecided& event);
   bool was_left_behind(const std::string& id) const;
   void judge_step(const Moment& moment, const history::TransactionDecided& event,
                   const Known& known);
@@ -83,7 +85,6 @@ class CoordinatorChecks final : public Checker {
   // one. Their coordinator may be slow, and begin the transaction only now.
   std::map<std::string, std::set<Life>> ending_;
   std::map<Life, std::string> using_;  // the transactional.id of a producer
-  WrongClocks clocks_;
   bool has_real_brokers_ = false;
   Judge fencing_{"T6"};
   Judge states_{"T8"};

@@ -22,7 +22,7 @@ inline constexpr Exemption kExemptions[] = {
     {"replaced-coordinator", "a coordinator had been replaced and did not know it yet"},
     {"removed-member", "the member had been removed and did not know it yet"},
     {"unclean-election", "the settings permit unclean elections"},
-    {"copies-in-doubt", "the replicas had crashed or lost data, and had not caught up yet"},
+    {"copies-in-doubt", "the replicas had lost data, and had not caught up yet"},
     {"wrong-clock", "a clock was wrong"},
     {"damaged-disk", "a disk had damaged stored data"},
     {"died-before-report", "the process may have ended between a change of its log and the report"},

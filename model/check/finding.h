@@ -60,7 +60,7 @@ struct PropertyResult {
   uint64_t permitted = 0;                         // records lost, as the settings permit
   std::vector<Finding> findings;                  // the first of each kind; more are only counted
   std::map<ExemptionId, uint64_t> excused{};      // cases that were not judged
-  std::optional<ExemptionId> switched_off{};      // why nothing was judged from some moment on
+  std::map<std::string, Finding> latest_in{};  // by topic: the last violation that was only counted
   int64_t too_short_ns = 0;  // how much longer the run must be to decide a case that is still open
   std::set<std::string> permissions{};  // what happened, and the setting by which Kafka permits it
 };

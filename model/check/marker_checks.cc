@@ -76,7 +76,7 @@ void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
                     open.producer, open.first_offset),
         fmt::format("the last stable offset is {}", stable));
     finding.events = {open.begun, moment.header.id};
-    stability_.violated(std::move(finding));
+    stability_.violated_unless(loss_of(open.producer), std::move(finding));
     stable = open.first_offset;  // reported once
   }
 }
@@ -102,7 +102,7 @@ void MarkerChecks::on(const Moment& moment, const Logged& event) {
                : std::string("no coordinator has decided anything"),
       fmt::format("its records are {} here", event.state));
   if (is_known) finding.events.insert(finding.events.begin(), decision->second.event);
-  outcomes_.violated(std::move(finding));
+  outcomes_.violated_unless(loss_of(event.producer_id), std::move(finding));
 }
 
 void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& event) {
@@ -151,7 +151,7 @@ void MarkerChecks::judge_complete(const Moment& moment, const history::Transacti
                     event.phase),
         fmt::format("one has been open since offset {}", open.first_offset));
     finding.events.insert(finding.events.begin(), open.begun);
-    outcomes_.violated(std::move(finding));
+    outcomes_.violated_unless(loss_of(event.producer_id), std::move(finding));
   }
 }
 
@@ -168,7 +168,7 @@ void MarkerChecks::judge_markers(const Moment& moment, const history::Transactio
         fmt::format("its coordinator writes {} while the high watermark is still below the marker",
                     event.phase));
     finding.events.insert(finding.events.begin(), marker->second.event);
-    outcomes_.violated(std::move(finding));
+    outcomes_.violated_unless(loss_of(event.producer_id), std::move(finding));
   }
 }
 
@@ -187,9 +187,11 @@ Bound MarkerChecks::bound_of(int64_t timeout_ns) const {
 // A busy processor always has an open transaction, so a run waits only for those of the faults'
 // time.
 void MarkerChecks::judge_wait(const Moment& moment, Finding finding, int64_t since_ns,
-                              int64_t timeout_ns) {
-  const Bound bound = bound_of(timeout_ns);
+                              ProducerId producer) {
+  const Bound bound = bound_of(decisions_.contains(producer) ? decisions_[producer].timeout_ns : 0);
   const int64_t early_ns = std::max(since_ns, tail_ns_) + bound.ns() - moment.header.time_ns;
+  if (early_ns <= 0 && loss_of(producer) != nullptr)
+    return endings_.violated_unless(loss_of(producer), std::move(finding));
   if (early_ns < 0 || since_ns < settled_ns_) endings_.overdue(std::move(finding), bound, early_ns);
 }
 
@@ -205,15 +207,13 @@ void MarkerChecks::on(const Moment& moment, const history::RunEnded& event) {
     const auto& [partition, open] = place;
     if (endings_.excuses("marker-lost", may_lack_marker(place))) continue;
     endings_.count_check();
-    const auto decision = decisions_.find(open.producer);
-    const int64_t timeout_ns = decision == decisions_.end() ? 0 : decision->second.timeout_ns;
     Finding finding = finding_at(
         moment, {.partition = partition, .from = open.first_offset, .end = open.first_offset + 1},
         "transactions-end", "its producer ends it, or its coordinator does after the timeout",
         fmt::format("a transaction of producer {} has been open since offset {}", open.producer,
                     open.first_offset));
     finding.events = {open.begun};
-    judge_wait(moment, std::move(finding), open.since_ns, timeout_ns);
+    judge_wait(moment, std::move(finding), open.since_ns, open.producer);
   }
   for (const auto& [producer, decision] : decisions_) {
     endings_.count_check();
@@ -222,12 +222,8 @@ void MarkerChecks::on(const Moment& moment, const history::RunEnded& event) {
                                  "transactions-end", "all its partitions get the marker",
                                  fmt::format("it is still in state {}", decision.phase));
     finding.events = {decision.event};
-    judge_wait(moment, std::move(finding), decision.since_ns, decision.timeout_ns);
+    judge_wait(moment, std::move(finding), decision.since_ns, producer);
   }
-}
-
-void MarkerChecks::switch_off(ExemptionId reason) {
-  for (Judge* judge : {&stability_, &outcomes_, &endings_}) judge->switch_off(reason);
 }
 
 std::vector<PropertyResult> MarkerChecks::results() {

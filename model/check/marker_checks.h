@@ -39,7 +39,6 @@ class MarkerChecks final : public Checker {
   // Markers may be among the lost records.
   void on(const Moment& moment, const RecordsLost& lost);
 
-  void switch_off(ExemptionId reason);  // see Judge
   std::vector<PropertyResult> results() override;
 
  private:
@@ -58,8 +57,11 @@ class MarkerChecks final : public Checker {
   bool is_outdated(const Moment& moment, const history::TransactionDecided& event) const;
   void judge_complete(const Moment& moment, const history::TransactionDecided& event);
   void judge_markers(const Moment& moment, const history::TransactionDecided& event);
+  const Excuse* loss_of(ProducerId producer) const {
+    return excused().find(Excuse::kLostProducer, std::to_string(producer), 0);
+  }
   Bound bound_of(int64_t timeout_ns) const;
-  void judge_wait(const Moment& moment, Finding finding, int64_t since_ns, int64_t timeout_ns);
+  void judge_wait(const Moment& moment, Finding finding, int64_t since_ns, ProducerId producer);
   bool may_lack_marker(const OpenTransactions::Place& open) const;
 
   // A marker in the log of a leader that is not known to be committed yet. Kept only once the high

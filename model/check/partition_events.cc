@@ -24,7 +24,10 @@ void PartitionEvents::on(const Moment& moment, const Applied<history::LeaderBega
   const auto& [state, event] = began;
   if (replicas_ == nullptr) return;
   PartitionHistory& log = partitions_.at(event.topic, event.partition);
-  if (deleted_.contains(event.topic)) {  // the topic was created again
+  const auto renewed = renewed_ns_.find(state.name);
+  if (bus_.excused().find(Excuse::kDeletedTopic, event.topic,
+                          renewed == renewed_ns_.end() ? 0 : moment.header.time_ns) != nullptr) {
+    renewed_ns_[state.name] = moment.header.time_ns;
     bus_.publish(moment, PartitionDeleted{log, event.end_offset});
     return log.on_deleted(moment);
   }
@@ -41,11 +44,6 @@ void PartitionEvents::on(const Moment& moment, const Applied<history::LeaderBega
 void PartitionEvents::on(const Moment&, const history::PartitionDecided& event) {
   if (has_unclean_elections_ && bus_.bounds().may_be_unclean(event.topic))
     partitions_.at(event.topic, event.partition).on_election(event.is_unclean);
-}
-
-void PartitionEvents::on(const Moment& moment, const history::OperationAsked& event) {
-  if (event.what == history::OperationAsked::kDeleteTopic)
-    deleted_.emplace(event.topic, moment.header.time_ns);
 }
 
 }  // namespace faultline::check

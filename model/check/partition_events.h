@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// PartitionEvents: follows what becomes of acked records when partitions change their leaders, and
-// which topics were deleted.
+// PartitionEvents: follows what becomes of acked records when partitions change their leaders.
 #pragma once
 
 #include <cstdint>
@@ -27,17 +26,13 @@ class PartitionEvents {
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const Applied<history::LeaderBegan>& began);
   void on(const Moment& moment, const history::PartitionDecided& event);
-  void on(const Moment& moment, const history::OperationAsked& event);
-
-  // Returns the topics that were deleted, and when their deletion was requested.
-  const std::map<std::string, int64_t>& deleted() const { return deleted_; }
 
  private:
   const EventBus& bus_;
   PartitionHistories& partitions_;
   const ReplicaChecks* const replicas_;
   const bool has_unclean_elections_;
-  std::map<std::string, int64_t> deleted_;
+  std::map<TopicPartition, int64_t> renewed_ns_;  // when a deleted partition last got a leader
 };
 
 }  // namespace faultline::check

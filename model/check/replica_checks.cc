@@ -73,6 +73,8 @@ void ReplicaChecks::on(const Moment& moment, const history::LogRecovered& event)
   partition.learn_watermark(moment.header.node, event.high_watermark);
   if (event.topic != kMetadataTopic)
     partition.recover(moment.header.node, event.was_clean && is_whole);
+  if (!is_whole && partition.doubted().contains(moment.header.node))
+    partition.damage(moment.header.node);
 }
 
 void ReplicaChecks::on(const Moment& moment, const history::LogTruncated& event) {
@@ -136,14 +138,14 @@ void ReplicaChecks::each_copy_in(const std::string& path, auto&& change) {
 }
 
 void ReplicaChecks::on(const Moment& moment, const history::DiskLost& event) {
-  each_copy_in(event.path, [&](ReplicaHistory& copy) { copy.doubt(moment.header.node); });
+  each_copy_in(event.path, [&](ReplicaHistory& copy) { copy.damage(moment.header.node); });
 }
 
 void ReplicaChecks::on(const Moment& moment, const history::DiskDamaged& event) {
   const int32_t node = moment.header.node;
   const bool is_all_gone = event.why == "disk_replaced";
   each_copy_in(event.path, [&](ReplicaHistory& copy) {
-    is_all_gone ? copy.lose_disk(node) : copy.doubt(node);
+    is_all_gone ? copy.lose_disk(node) : copy.damage(node);
   });
 }
 
@@ -193,7 +195,7 @@ void ReplicaChecks::judge_maximal_isr(const Moment& moment, const history::Water
 void ReplicaChecks::judge_candidates(const Moment& moment, const TopicPartition& id,
                                      const ReplicaHistory& partition) {
   const auto judge = [&](int32_t member) {
-    if (candidates_.excuses("copies-in-doubt", partition.doubted().contains(member))) return;
+    if (candidates_.excuses("copies-in-doubt", partition.damaged().contains(member))) return;
     candidates_.count_check();
     if (partition.has_all_committed(member)) return;
     Finding finding = finding_at(
@@ -251,7 +253,8 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>
   const bool is_nowhere = partition.has_lost && !has_safe_copy;
   // A new value makes the controllers forget the eligible leaders, so one replica may be left.
   const int32_t copies = altered_min_isr_.contains(event.topic) ? 1 : partition.min_in_sync;
-  partition.is_loss_permitted = doubted >= copies && (is_in_doubt || is_nowhere);
+  partition.is_loss_permitted =
+      doubted >= copies && !partition.damaged().empty() && (is_in_doubt || is_nowhere);
   partition.trust(node);  // the log of the new leader defines what is committed
   const bool is_unclean = has_unclean_elections_ && bounds().may_be_unclean(event.topic) &&
                           partition.state.decided.is_unclean;

@@ -34,10 +34,11 @@ inline Bound service_bound(const ServiceSources& sources, const Bounds& bounds) 
   return Bound("broker.session.timeout.ms", sources.facts.session_ns) + bounds.service;
 }
 
-// Returns until when a client may wait for a leader that has vanished, former ones included.
+// Returns until when a client may wait for a leader that has vanished, former ones included, or
+// that waits for a failed disk.
 inline int64_t waits_for_leaders_until(const Reachability& reach, int32_t client,
                                        const PartitionState& partition) {
-  int64_t until_ns = 0;
+  int64_t until_ns = reach.waits_for_disk_until(partition);
   for (const auto& [epoch, leader] : partition.epochs)
     until_ns = std::max(until_ns, reach.unanswered_until(client, leader.node));
   // It asks any broker for the next leader, perhaps on an idle connection that died long ago.

@@ -65,7 +65,8 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
           about_record(moment, event.group, id, offset, "one-worker-per-record",
                        fmt::format("{} has it, and {} got it", record.holder, event.member)));
     if (!record.outcome.empty() && !record.may_return)
-      finished_.violated(
+      finished_.violated_unless(
+          queue.loss_at(offset),
           about_record(moment, event.group, id, offset, "finished-record-stays-so",
                        fmt::format("it was {}, and {} got it", record.outcome, event.member)));
     record = {
@@ -73,9 +74,11 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
     // A new leader does not know of deliveries that had not ended.
     const int most = queue.deliveries_max + std::max(queue.leaders - 1, 0);
     if (record.deliveries > most)
-      limit_.violated(about_record(
-          moment, event.group, id, offset, "deliveries-limited",
-          fmt::format("it was delivered {} times, and {} are permitted", record.deliveries, most)));
+      limit_.violated_unless(
+          queue.loss_at(offset),
+          about_record(moment, event.group, id, offset, "deliveries-limited",
+                       fmt::format("it was delivered {} times, and {} are permitted",
+                                   record.deliveries, most)));
   }
 }
 
@@ -88,10 +91,13 @@ void ShareChecks::on(const Moment& moment, const history::ShareEnded& event) {
     if (event.reason == history::kShareConfirmed) {
       // A coordinator rejects the writes of a leader once its successor has read the progress.
       if (record.leader != moment.header.node)
-        finished_.violated(about_record(
-            moment, event.group, id, offset, "finished-record-stays-so",
-            fmt::format("node {} confirms that it is {}, although node {} has delivered it again",
-                        moment.header.node, event.state, record.leader)));
+        finished_.violated_unless(
+            queue.loss_at(offset),
+            about_record(
+                moment, event.group, id, offset, "finished-record-stays-so",
+                fmt::format(
+                    "node {} confirms that it is {}, although node {} has delivered it again",
+                    moment.header.node, event.state, record.leader)));
       record.is_confirmed = true;
       record.may_return = false;
       continue;
@@ -168,9 +174,13 @@ void ShareChecks::on(const Moment& moment, const history::NodeStarted&) {
     if (queue.keeper == moment.header.node) queue.keeper = -1;
 }
 
-void ShareChecks::on(const Moment&, const RecordsLost& lost) {
+// A leader notices a loss of its progress only when it reads that again.
+void ShareChecks::on(const Moment& moment, const RecordsLost& lost) {
   if (lost.partition.topic == kShareStateTopic)
-    for (Judge* judge : {&finished_, &limit_}) judge->switch_off("internal-records-lost");
+    for (auto& [place, queue] : queues_)
+      if (!queue.records.empty())
+        queue.loss = {Excuse::kLostOffsets,  place.first,  moment.header.id,
+                      moment.header.time_ns, Excuse::kAny, queue.records.rbegin()->first + 1};
   acked_.erase(lost.partition);
 }
 

@@ -51,6 +51,12 @@ class ShareChecks final : public Checker {
     int32_t leader = -1;  // of its last delivery
   };
   struct Queue {
+    const Excuse* loss_at(Offset offset) const {
+      return loss && offset < loss->amount ? &*loss : nullptr;
+    }
+
+    std::optional<Excuse>
+        loss;          // of its progress; the amount is the end of what was delivered then
     Offset start = 0;  // where the group began to read
     int deliveries_max = 0;
     int64_t lock_ns = 0;   // a worker loses a record after this time

@@ -9,6 +9,7 @@
 #include "model/check/replica_checks.h"
 #include "model/harm/sent_records.h"
 #include "model/stalls/stall_finder.h"
+#include "model/state/excuse_finder.h"
 
 namespace faultline::check {
 namespace {
@@ -27,7 +28,7 @@ void add(PropertyResult result, std::vector<PropertyResult>& results) {
   known->permitted += result.permitted;
   for (const auto& [topic, count] : result.violations_in) known->violations_in[topic] += count;
   for (const auto& [reason, count] : result.excused) known->excused[reason] += count;
-  if (result.switched_off) known->switched_off = result.switched_off;
+  known->latest_in.merge(result.latest_in);
   known->too_short_ns = std::max(known->too_short_ns, result.too_short_ns);
   known->permissions.merge(result.permissions);
   std::ranges::move(result.findings, std::back_inserter(known->findings));
@@ -43,6 +44,11 @@ CheckSuite::CheckSuite(const Options& options) : options_(options), bus_(options
   const bool is_cluster = options.scope == Scope::kCluster;
   bus_.subscribe(transactions_);
   bus_.subscribe(reach_);
+  excuse_finder_ = make_excuse_finder(
+      bus_, [&setup = options_.setup](const TopicPartition& id, const std::string& key) {
+        return !setup.place_of ||
+               setup.place_of(key, setup.topics.at(id.topic).partitions) == id.partition;
+      });
   causes_ = subscribed<ClusterCauses>(bus_, options_.setup, reach_);
   client_causes_ = subscribed<ClientCauses>(bus_, options_.setup, *causes_, reach_, transactions_);
   stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *client_causes_);
@@ -103,19 +109,25 @@ void CheckSuite::on(const Moment& moment, const history::RunEnded& event) {
 // --- the verdict ---
 
 void CheckSuite::dismiss_deleted(PropertyResult& result) const {
-  for (const auto& [topic, since_ns] : acked_->deleted()) {
-    const auto count = result.violations_in.find(topic);
-    if (count == result.violations_in.end()) continue;
-    const auto is_of_topic = [&](const Finding& finding) {
-      return finding.kind == Finding::Kind::kViolation && finding.subject.partition.topic == topic;
-    };
-    std::erase_if(result.findings, [&](const Finding& finding) {
-      return is_of_topic(finding) && finding.detected_ns >= since_ns;
-    });
-    const auto left = static_cast<uint64_t>(std::ranges::count_if(result.findings, is_of_topic));
-    if (count->second > left) result.excused["topic-deleted"] += count->second - left;
-    result.violations -= count->second - left;
-    count->second = left;
+  // Clients and coordinators carry positions over to the next topic of that name, as in Kafka.
+  constexpr std::string_view kOfLogs[] = {"I1", "I2", "I3", "I4", "I5", "I6", "S1", "S2", "H2"};
+  const bool judges_next = std::ranges::count(kOfLogs, result.property.id) > 0;
+  const auto is_excused = [&](const Finding& each) {
+    return each.kind == Finding::Kind::kViolation &&
+           bus_.excused().find(Excuse::kDeletedTopic, each.subject.partition.topic,
+                               judges_next ? each.since_ns : 0, each.detected_ns) != nullptr;
+  };
+  for (auto& [topic, count] : result.violations_in) {
+    if (bus_.excused().find(Excuse::kDeletedTopic, topic, 0) == nullptr) continue;
+    if (result.latest_in.contains(topic)) result.findings.push_back(result.latest_in[topic]);
+    std::erase_if(result.findings, is_excused);
+    const auto left =
+        static_cast<uint64_t>(std::ranges::count_if(result.findings, [&](const Finding& each) {
+          return each.kind == Finding::Kind::kViolation && each.subject.partition.topic == topic;
+        }));
+    if (count > left) result.excused["topic-deleted"] += count - left;
+    result.violations -= count - left;
+    count = left;
   }
   if (result.violations > 0 || result.verdict != Verdict::kViolated) return;
   result.verdict = result.checks > 0 ? Verdict::kHeld : Verdict::kUnknown;
@@ -153,7 +165,12 @@ CheckReport CheckSuite::report() {
   }
   report.account = account_->close(clients(), partitions_, records_->count(), now_ns_);
   std::map<std::string, uint64_t> left = stalls_->left_unread(*records_);
-  for (ClientAccount& client : report.account) client.left_unread = left[client.name];
+  std::map<std::string, Silences> silences = stalls_->silences();
+  for (ClientAccount& client : report.account) {
+    client.left_unread = left[client.name];
+    client.longest_silence = silences[client.name].longest;
+    client.partition_silences = std::move(silences[client.name].by_topic);
+  }
   report.lag_max_ns = stalls_->lag_max_ns();
   report.stalls = stalls_->stalls();
   report.timeline = stalls_->timeline();

@@ -109,6 +109,8 @@ class CheckSuite final : public sim::EventObserver {
   void on_event(const sim::EventView& event) override;
   // Adds a fault that the options do not contain. Call it before the fault begins.
   void expect(const Disturbance& of_controllers, const Disturbance& of_machines);
+  // Notes that a request of this node was failed or delayed on demand; -1: one between brokers.
+  void disturb(int32_t node, int64_t delay_ns) { reach_.disturb(node, now_ns_ + delay_ns); }
   // Returns whether a wait is still within its bound, so that the run should go on.
   bool is_undecided() const;
   // Returns the report. Call it after the last event.
@@ -132,8 +134,7 @@ class CheckSuite final : public sim::EventObserver {
  private:
   void make_checkers();  // checkers.cc
   bool is_send_under_way() const { return clients().count(SendOutcome::kPending) > 0; }
-  // Drops violations in a topic that were found after its deletion was requested: they break no
-  // promise. A later topic of the same name is not judged either.
+  // Drops the violations that the deletion of their topic excuses.
   void dismiss_deleted(PropertyResult& result) const;
   void note_doubts(CheckReport& report) const;
   // Replaces "node 3" by the node's name, such as "b3".
@@ -145,6 +146,7 @@ class CheckSuite final : public sim::EventObserver {
   // Subscribed before the histories, so that checkers see them without the current event.
   OpenTransactions transactions_;
   Reachability reach_{options_.neglect};
+  std::shared_ptr<void> excuse_finder_;
   std::unique_ptr<ClusterCauses> causes_;
   std::unique_ptr<ClientCauses> client_causes_;
   std::unique_ptr<StallFinder> stalls_;

@@ -14,6 +14,18 @@
 #include <fmt/format.h>
 
 namespace faultline::check {
+namespace {
+
+// Each loss of its offsets lets a group process an earlier input once more, or skip it.
+const Excuse* excuse_for(const Excuses& all, const std::string& group, int64_t begun_ns,
+                         int results) {
+  const int64_t losses = all.amount(Excuse::kLostOffsets, group, begun_ns);
+  return losses > 0 && results <= losses + 1 ? all.find(Excuse::kLostOffsets, group, begun_ns)
+                                             : all.find(Excuse::kLostOwnCommits, group, 0);
+}
+
+}  // namespace
+
 TransactionChecks::TransactionChecks(EventBus& bus, const OpenTransactions& logs)
     : logs_(logs),
       replaced_(subscribed<ReplacedCoordinators>(bus)),
@@ -32,13 +44,6 @@ void TransactionChecks::on(const Moment& moment, const history::TailStarted&) {
 // judge whether that was permitted.
 void TransactionChecks::on(const Moment& moment, const RecordsLost& lost) {
   const TopicPartition& partition = lost.partition;
-  if (partition.topic.starts_with("__")) {
-    constexpr ExemptionId kReason = "internal-records-lost";
-    whole_.switch_off(kReason);
-    once_.switch_off(kReason);
-    markers_->switch_off(kReason);
-    coordinators_->switch_off(kReason);
-  }
   Loss& loss = losses_[partition];
   loss.time_ns = moment.header.time_ns;
   for (const auto& [place, open] : logs_.open_at_leaders())
@@ -54,6 +59,7 @@ void TransactionChecks::on(const Moment& moment, const history::TransactionBegun
   open_[{moment.header.node, moment.header.entity}] = transactions_.size();
   Transaction& transaction = transactions_.emplace_back();
   transaction.name = fmt::format("transaction {} of {}", ++counts_[event.id], event.id);
+  transaction.id = event.id;
   transaction.node = moment.header.node;
   transaction.begun_ns = moment.header.time_ns;
 }
@@ -283,7 +289,8 @@ void TransactionChecks::judge_whole(const Moment& moment, const Transaction& tra
                  fmt::format("only {} of them were read", seen));
   finding.events = {transaction.ended};
   if (transaction.ended_ns > 0) finding.since_ns = transaction.ended_ns;
-  whole_.violated(std::move(finding));
+  whole_.violated_unless(excused().find(Excuse::kLostDecisions, transaction.id, 0),
+                         std::move(finding));
 }
 
 void TransactionChecks::judge_sources(const Moment& moment) {
@@ -291,7 +298,8 @@ void TransactionChecks::judge_sources(const Moment& moment) {
   struct Made {
     int count = 0;
     EventId last = 0;
-    bool may_be_there = false;  // not read yet, or removed by compaction before
+    int64_t begun_ns = INT64_MAX;  // of its first transaction
+    bool may_be_there = false;     // not read yet, or removed by compaction before
   };
   std::map<Place, std::map<Offset, Made>> sources;
   for (const Transaction& transaction : transactions_) {
@@ -304,6 +312,7 @@ void TransactionChecks::judge_sources(const Moment& moment) {
           !is_read(record.partition))
         continue;
       Made& made = sources[source][record.source_offset];
+      made.begun_ns = std::min(made.begun_ns, transaction.begun_ns);
       const bool is_unread = may_be_committed(transaction) && !is_passed(record);
       made.may_be_there |= record.seen_at < 0 && (is_unread || may_be_gone(digest, record));
       if (record.seen_at < 0) continue;
@@ -325,7 +334,8 @@ void TransactionChecks::judge_sources(const Moment& moment) {
                      made.count == 0 ? std::string("it has none, although later inputs have one")
                                      : fmt::format("it has {}", made.count));
       if (made.last != 0) finding.events = {made.last};
-      once_.violated(std::move(finding));
+      once_.violated_unless(excuse_for(excused(), source.first, made.begun_ns, made.count),
+                            std::move(finding));
     }
   }
 }

@@ -63,6 +63,7 @@ class TransactionChecks final : public Checker {
   };
   struct Transaction {
     std::string name;  // "transaction 3 of billing"
+    std::string id;
     int32_t node = -1;
     Outcome outcome = Outcome::kOpen;
     int64_t begun_ns = 0;

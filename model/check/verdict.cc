@@ -34,9 +34,8 @@ Harm CheckReport::harm() const {
 
 bool CheckReport::has_harm() const {
   return harm() != Harm{} || !stalls.empty() ||
-         std::ranges::any_of(properties, [](const PropertyResult& each) {
-           return !each.permissions.empty() || each.switched_off.has_value();
-         });
+         std::ranges::any_of(properties,
+                             [](const PropertyResult& each) { return !each.permissions.empty(); });
 }
 
 void decide(CheckReport& report) {

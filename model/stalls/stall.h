@@ -3,6 +3,7 @@
 // late, with its causes.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -18,6 +19,25 @@ inline constexpr int64_t kStallMinNs = 8 * kSecondNs;  // a group takes six seco
 
 enum class Activity : uint8_t { kWrites, kReads, kCommits };
 std::string_view to_string(Activity activity);
+
+// A wait of any length, measured like a stall.
+struct Silence {
+  int64_t from_ns = 0;
+  int64_t length_ns = 0;
+
+  void raise_to(const Silence& other) {
+    if (other.length_ns > length_ns) *this = other;
+  }
+};
+struct PartitionSilence {
+  int32_t partition = -1;
+  Silence silence;
+};
+// The longest waits of a client.
+struct Silences {
+  Silence longest;  // for anything at all, or in a backlog
+  std::map<std::string, PartitionSilence> by_topic;
+};
 
 struct Cause {
   // docs/outages.md has the proof of each.

@@ -82,6 +82,7 @@ void StallFinder::begin(Line* line, int64_t after_ns) {
 
 void StallFinder::end(Line* line, bool is_served) {
   if (line == nullptr || line->since_ns < 0) return;
+  note_silence(*line, is_served);
   const size_t before = stalls_.size();
   keep(*line, is_served, stalls_);
   if (stalls_.size() > before && line->backlog.age_ns > 0)
@@ -236,8 +237,10 @@ void StallFinder::blame(Line& line, Cause cause, int64_t length_ns) {
     line.sign_ns = now_ns_;
   } else if (line.needs_proof || is_idle) {
     if (!causes.empty() && now_ns_ - line.sign_ns <= kStallMinNs) return;
+    const int64_t waited_ns = line.unproved_ns + now_ns_ - line.since_ns;
     end(&line, /*is_served=*/false);
     if (!is_idle) begin(&line);
+    if (line.activity == Activity::kReads) line.unproved_ns = waited_ns;
     return;
   }
   add_cause(std::move(cause), length_ns, causes);

@@ -60,6 +60,8 @@ class StallFinder : public ClusterReader {
   std::string wait_since(int64_t time_ns) const;
   // Returns the records that readers have left while they were far behind, by their first client.
   std::map<std::string, uint64_t> left_unread(const SentRecords& records) const;
+  // Returns the longest waits so far, by client. The members of a group share theirs.
+  std::map<std::string, Silences> silences() const;
   // Returns the longest time so far between the ack of a record and its read.
   int64_t lag_max_ns() const { return lag_max_ns_; }
   const Timeline& timeline() const { return timeline_; }
@@ -77,6 +79,8 @@ class StallFinder : public ClusterReader {
     std::vector<Line*> other_lines{};  // those without a partition
     int64_t wanted_ns = 0;             // since when `wanting` has not been empty
     bool has_failed = false;           // an error has ended its last client
+    int64_t served_ns = 0;             // its latest ack or new record
+    Silence longest{};
   };
   // A time in which the oldest waiting record of a line was always old.
   struct Backlog {
@@ -102,6 +106,9 @@ class StallFinder : public ClusterReader {
     Stall stall{};                     // the causes and refusals of this wait
     std::multiset<int64_t> sent_ns{};  // of the pending sends
     Backlog backlog{};
+    int64_t served_ns = 0;
+    int64_t unproved_ns = 0;  // how long it had waited before since_ns, without proof
+    Silence longest{};
   };
   struct Log {
     Offset end = 0;  // of the acked records
@@ -129,6 +136,8 @@ class StallFinder : public ClusterReader {
   static void add_cause(Cause cause, int64_t length_ns, std::vector<Cause>& causes);
   Stall stall_of(const Line& line, Stall stall, int64_t from_ns, int64_t to_ns) const;
   void want(Party& party, int32_t node) const;
+  void each_silence(const Line& line, bool is_served, const auto& use) const;
+  void note_silence(Line& line, bool is_served);
   int64_t age_of(const Line& line) const;
   int64_t least_age_ns(const Line& line) const;
   void note_age(Line& line);

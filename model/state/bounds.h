@@ -62,6 +62,12 @@ struct Bounds {
   std::map<int32_t, int64_t> transaction_timeouts_ns{};  // by client
   std::optional<int16_t> deliveries_max{};               // of a share group
   std::optional<int64_t> lock_ns{};
+  std::optional<int64_t> offsets_retention_ms{};
+  struct Retention {
+    std::vector<int64_t> ms;  // the first value, and those that operations set
+    std::vector<int64_t> bytes;
+  };
+  std::map<std::string, Retention> retentions{};  // by topic
   // If only some topics permit unclean elections: these.
   std::set<std::string> unclean_topics{};
 

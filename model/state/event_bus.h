@@ -15,6 +15,7 @@
 #include "broker/env/emit.h"
 #include "model/state/bounds.h"
 #include "model/state/events.h"
+#include "model/state/excuses.h"
 #include "sim/trace/event_log.h"
 
 namespace faultline::check {
@@ -27,7 +28,8 @@ concept Receives = requires(Subscriber& subscriber, const Moment& moment, const 
 // The base of subscribers that ask the state of the cluster.
 class ClusterReader {
  public:
-  void read_from(const ClusterState& cluster, const Bounds& bounds) {
+  void read_from(const ClusterState& cluster, const Bounds& bounds, const Excuses& excuses) {
+    excuses_ = &excuses;
     cluster_ = &cluster;
     bounds_ = &bounds;
   }
@@ -35,10 +37,12 @@ class ClusterReader {
  protected:
   const ClusterState& cluster() const { return *cluster_; }
   const Bounds& bounds() const { return *bounds_; }
+  const Excuses& excused() const { return *excuses_; }
 
  private:
   const ClusterState* cluster_ = nullptr;
   const Bounds* bounds_ = nullptr;
+  const Excuses* excuses_ = nullptr;
 };
 
 class EventBus {
@@ -47,6 +51,8 @@ class EventBus {
   explicit EventBus(Bounds bounds) : bounds_(std::move(bounds)) {}
 
   const Bounds& bounds() const { return bounds_; }
+  Excuses& excused() { return excuses_; }
+  const Excuses& excused() const { return excuses_; }
   // Subscribers see the state before the current event. Applied<> shows it afterwards.
   const ClusterState& cluster() const { return cluster_; }
 
@@ -59,7 +65,7 @@ class EventBus {
         count<Subscriber>(RecordedEvents{}) + count<Subscriber>(DerivedEvents{});
     static_assert(kCount > 0, "a subscriber needs a public on(const Moment&, const Event&)");
     if constexpr (std::is_base_of_v<ClusterReader, Subscriber>)
-      subscriber.read_from(cluster_, bounds_);
+      subscriber.read_from(cluster_, bounds_, excuses_);
     add_all(subscriber, RecordedEvents{});
     add_all(subscriber, DerivedEvents{});
   }
@@ -117,6 +123,7 @@ class EventBus {
       subscriptions_;
   ClusterState cluster_;
   Bounds bounds_;
+  Excuses excuses_;
 };
 
 // Creates an object and subscribes it.

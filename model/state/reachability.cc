@@ -29,9 +29,11 @@ void Reachability::each_place(uint32_t fault, auto&& change) {
 void Reachability::on(const Moment& moment, const history::FaultInjected& event) {
   faults_.push_back(
       {event.fault, moment.header.node, event.what, moment.header.id, moment.header.time_ns});
-  for (const Disturbance& each : disturbances_)
-    if (each.fault == event.fault)
-      faults_.back().links.insert(each.links.begin(), each.links.end());
+  for (const Disturbance& each : disturbances_) {
+    if (each.fault != event.fault) continue;
+    faults_.back().links.insert(each.links.begin(), each.links.end());
+    if (each.disk_wait_ns > 0) disk_waits_ns_[moment.header.node] = each.disk_wait_ns;
+  }
   each_place(event.fault, [&](Place& place) {
     if (is_unnoticed(event.what, place.faults))
       unnoticed_ns_ = moment.header.time_ns + bounds().unnoticed.ns();
@@ -81,6 +83,17 @@ void Reachability::on(const Moment& moment, const history::DiskDamaged& event) {
 void Reachability::on(const Moment& moment, const history::OperationAsked&) {
   Place& everywhere = places_[kEverywhere];
   everywhere.troubled_ns = everywhere.echo_ns = moment.header.time_ns;
+}
+
+void Reachability::disturb(int32_t node, int64_t until_ns) {
+  end_trouble(places_[{node, node}], until_ns, bounds().unnoticed.ns());
+}
+
+int64_t Reachability::waits_for_disk_until(const PartitionState& partition) const {
+  for (const auto& [node, wait_ns] : disk_waits_ns_)
+    if (std::ranges::count(partition.decided.in_sync, node) == 0)
+      return partition.changed_ns + wait_ns;
+  return 0;
 }
 
 int64_t Reachability::sound_since(std::vector<int32_t> nodes) const {

@@ -42,6 +42,9 @@ class Reachability : public ClusterReader {
   // Adds a fault that was planned after the run had begun.
   void expect(Disturbance disturbance) { disturbances_.push_back(std::move(disturbance)); }
 
+  // Notes that a request of the node (-1: of any) may get no proper response until then.
+  void disturb(int32_t node, int64_t until_ns);
+
   void on(const Moment& moment, const history::FaultInjected& event);
   void on(const Moment& moment, const history::FaultHealed& event);
   void on(const Moment& moment, const history::NodeStarted& event);
@@ -60,6 +63,8 @@ class Reachability : public ClusterReader {
   // Returns until when a client may wait for a reply of the node that will never come: the node, or
   // the link to it, failed without closing the connection.
   int64_t unanswered_until(int32_t client, int32_t node) const;
+  // Returns until when the leader may wait for a follower that has left the ISR with a failed disk.
+  int64_t waits_for_disk_until(const PartitionState& partition) const;
   // Returns until when any node may wait on a connection that is dead without its knowledge.
   int64_t unnoticed_until() const { return unnoticed_ns_; }
   // Returns by how much a fault of a clock makes it wrong; INT64_MAX if the fault was not planned.
@@ -92,6 +97,7 @@ class Reachability : public ClusterReader {
   std::vector<Disturbance> disturbances_;
   IndexedMap<std::pair<int32_t, int32_t>, Place> places_;
   std::vector<SeenFault> faults_;
+  std::map<int32_t, int64_t> disk_waits_ns_;  // by node
   int64_t unnoticed_ns_ = 0;
 };
 

@@ -96,14 +96,20 @@ void ReplicaHistory::doubt(int32_t node) {
   if (logs_.contains(node)) doubted_.insert(node);
 }
 
+void ReplicaHistory::damage(int32_t node) {
+  doubt(node);
+  if (doubted_.contains(node)) damaged_.insert(node);
+}
+
 void ReplicaHistory::trust(int32_t node) {
   // The controllers may accept a proposal to add a replica after its process has ended.
   if (!ended_.contains(node)) doubted_.erase(node);
+  if (!doubted_.contains(node)) damaged_.erase(node);
   new_disks_.erase(node);
 }
 
 void ReplicaHistory::lose_disk(int32_t node) {
-  doubt(node);
+  damage(node);
   new_disks_.insert(node);
 }
 
@@ -135,6 +141,7 @@ void ReplicaHistory::begin_anew() {
   committed_from_ = committed_end_ = 0;
   watermarks_.clear();
   doubted_.clear();
+  damaged_.clear();
   new_disks_.clear();
   ended_.clear();
   watermark_max = 0;

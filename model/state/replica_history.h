@@ -36,6 +36,8 @@ class ReplicaHistory {
   // the controllers must not trust its copy (KIP-966), whether or not the copy is complete.
   void doubt(int32_t node);
   void trust(int32_t node);
+  // Notes that the node's copy has really lost bytes. A kill loses none.
+  void damage(int32_t node);
   // Notes that the node has lost its copy. What it holds later comes from other nodes.
   void lose_disk(int32_t node);
   // Notes that the node's process has ended. A clean start will show that nothing was lost at this
@@ -76,6 +78,7 @@ class ReplicaHistory {
   // the last leader has lost its disk, they cannot tell which of the copies in doubt is complete.
   bool has_safe_copy(int32_t node) const;
   const std::set<int32_t>& doubted() const { return doubted_; }
+  const std::set<int32_t>& damaged() const { return damaged_; }
   bool has_new_disk(int32_t node) const { return new_disks_.contains(node); }
 
   const PartitionState& state;
@@ -95,6 +98,7 @@ class ReplicaHistory {
   Offset committed_from_ = 0;  // older ones are forgotten
   Offset committed_end_ = 0;   // end of all of them, forgotten ones included
   std::set<int32_t> doubted_;
+  std::set<int32_t> damaged_;    // some of doubted_
   std::set<int32_t> new_disks_;  // nodes that have not caught up since they got a new disk
   ByNode<bool> ended_;           // nodes whose process has ended: were they in doubt before?
 };

@@ -69,7 +69,8 @@ class Versions(unittest.TestCase):
                 for command in (("merge", "new.jsonl", "old.jsonl", "--results", "all.jsonl"), ("check", "--resume", "old.jsonl")):
                     self.assertIn("old.jsonl has results of another build", self.tool(*command).stderr)
                     builds = self.results(command[-1])[0]["build"].split("; ")
-                    self.assertEqual({"faultline 0.1.0", f"faultline {self.version}"}, {each.split(",")[0] for each in builds})
+                    old = json.loads(lines[0])["build"].split(",")[0]
+                    self.assertEqual({old, f"faultline {self.version}"}, {each.split(",")[0] for each in builds})
                 self.assertEqual(len(lines), len(self.results("old.jsonl")))
 
 

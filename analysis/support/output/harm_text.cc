@@ -39,10 +39,10 @@ std::string amount_text(const Headline& headline, uint64_t count) {
 std::string checkers_cause(const Headline& headline, const check::CheckReport& report) {
   if (const check::PropertyResult* const result = report.property(headline.property)) {
     if (result->violations > 0) return fmt::format("\"{}\" was broken", result->property.name);
-    if (result->switched_off) return std::string(result->switched_off->sentence);
     for (const check::ExemptionId reason :
-         {check::ExemptionId("producer-expired"), check::ExemptionId("marker-lost"),
-          check::ExemptionId("position-chosen"), check::ExemptionId("damaged-disk")})
+         {check::ExemptionId("internal-records-lost"), check::ExemptionId("producer-expired"),
+          check::ExemptionId("marker-lost"), check::ExemptionId("position-chosen"),
+          check::ExemptionId("damaged-disk")})
       if (result->excused.contains(reason)) return std::string(reason.sentence);
   }
   return "unexplained";

@@ -96,23 +96,9 @@ void withhold_praise(OutcomeLines& lines) {
     if (line.mood == Mood::kGood) line.mood = Mood::kPlain;
 }
 
-std::string switched_off_text(const check::CheckReport& report) {
-  std::string text;
-  for (const check::PropertyResult& result : report.properties) {
-    if (!result.switched_off) continue;
-    text += text.empty()
-                ? fmt::format("no longer checked after {}: ", result.switched_off->sentence)
-                : "; ";
-    text += result.property.name;
-  }
-  return text;
-}
-
 // Returns what Kafka permits, and the properties that were not checked to the end.
 OutcomeLines remarks_on(const check::CheckReport& report) {
   OutcomeLines lines;
-  if (const std::string off = switched_off_text(report); !off.empty())
-    lines.push_back({"WARNING", off, Mood::kWarning});
   std::set<std::string> permissions;
   std::vector<std::string_view> untested;
   int64_t needed_s = 0;

@@ -75,7 +75,7 @@ OutcomeLines stall_lines(const RunCounts& counts);
 
 // Returns the lines LOST, STALLED and PROMISES. LOST is missing if no client sent anything, as in
 // the run of a model. WARNING names clients that achieved nothing, and properties that were
-// switched off.
+// left undecided.
 OutcomeLines outcome_of(const check::CheckReport& report);
 OutcomeLines outcome_of(const RunCounts& counts);
 // Adds the line RULES, for pages. The terminal prints the rules further down.

@@ -232,6 +232,10 @@ check::Bounds bounds_of(const Scenario& scenario) {
         static_cast<int16_t>(broker_integer(scenario, "group.share.delivery.count.limit"));
     bounds.lock_ns =
         milliseconds(broker_integer(scenario, "group.share.record.lock.duration.ms")).ns;
+    bounds.offsets_retention_ms = broker_integer(scenario, "offsets.retention.minutes") * 60'000;
+    for (const Topic& topic : scenario.topics)
+      bounds.retentions[topic.name] = {topic_integers(scenario, topic, "retention.ms"),
+                                       topic_integers(scenario, topic, "retention.bytes")};
   }
   bounds.unclean_topics = unclean_topics(scenario);
   return bounds;

@@ -112,7 +112,7 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   StreamChecks streams(played);
   FailedRequests failed_requests(played);
   QueueAccounts queues(played);
-  Denials denials(checks);
+  Denials denials(played, checks);
   EpisodeChecks episodes(played);
   for (uint64_t i = events.first_index(); i < events.end_index(); ++i) {
     const sim::EventView event = events.at(i);

@@ -51,6 +51,16 @@ constexpr SwarmSetting kClusterKnobs[] = {
     {"network.buffer", "8KiB", "8MiB"},
 };
 
+// Windows and limits of brokers that a short run would never reach.
+constexpr std::pair<const char*, const char*> kSmallLimits[] = {
+    {"group.share.partition.max.record.locks", "100"},
+    {"group.share.delivery.count.limit", "2"},
+    {"max.incremental.fetch.session.cache.slots", "2"},
+    {"metadata.log.max.record.bytes.between.snapshots", "2048"},
+    {"replica.fetch.max.bytes", "4096"},
+    {"replica.fetch.response.max.bytes", "16384"},
+};
+
 Twist twist_of(uint64_t seed, std::string_view name) {
   Draws draws(seed, stream_id("swarm.knob"), stream_id(name));
   return static_cast<Twist>(draws.below(4));
@@ -127,6 +137,10 @@ std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
     if (is_default(scenario.cluster, knob.name))
       twist(fmt::format("cluster.{}", knob.name), knob, seed, settings);
   }
+  if (twist_of(seed, "limits") == Twist::kTiny)
+    for (const auto& [name, value] : kSmallLimits)
+      if (!scenario.cluster.config.contains(name) && twist_of(seed, name) != Twist::kNot)
+        settings.push_back({fmt::format("cluster.config.{}", name), value});
   for (const Topic& topic : scenario.topics)
     for (const SwarmSetting& knob : kTopicKnobs) {
       if (!is_set(scenario, topic, knob.name))

@@ -70,8 +70,8 @@ bool neglects_clients(const Scenario& scenario) {
   const Security& security = scenario.security;
   const bool has_programs = std::ranges::any_of(
       scenario.clients, [](const Client& each) { return each.type == ClientType::kApplication; });
-  return has_programs || !scenario.errors.empty() || !scenario.cluster.has_own_brokers() ||
-         security.valid || std::ranges::any_of(security.users, [](const User& user) {
+  return has_programs || !scenario.cluster.has_own_brokers() || security.valid ||
+         std::ranges::any_of(security.users, [](const User& user) {
            return user.new_password.has_value() || user.rights_end.has_value();
          });
 }
@@ -123,6 +123,14 @@ Disturbances disturbances_of(const Scenario& scenario, const sim::PlannedFault& 
   if (fault.kind == sim::FaultKind::kClockStep) error_ns = std::abs(fault.by.ns);
   if (fault.kind == sim::FaultKind::kClockDrift) error_ns = std::abs(fault.ppm) * lasts.to_ms();
   if (fault.kind == sim::FaultKind::kClockFreeze) error_ns = lasts.ns;
+  const bool is_of_disk =
+      traits.target == sim::FaultTarget::kDisk || fault.kind == sim::FaultKind::kDiskDeath;
+  if (is_of_disk && fault.kind != sim::FaultKind::kDiskSlow && scenario.cluster.disk.count > 1 &&
+      std::ranges::count(missing_rules(scenario), "commit_without_failed_disk") > 0)
+    both.of_machines.disk_wait_ns =
+        milliseconds(
+            std::min<int64_t>(broker_integer(scenario, "replica.lag.time.max.ms"), INT32_MAX))
+            .ns;
   return both;
 }
 
@@ -137,7 +145,11 @@ std::vector<int32_t> controllers_of(const Scenario& scenario) {
 check::QuorumFacts quorum_facts(const Scenario& scenario, const sim::FaultPlan& plan) {
   check::QuorumFacts facts;
   const Cluster& cluster = scenario.cluster;
-  if (!scenario.errors.empty()) return facts;  // brokers neglect their clients on demand
+  const auto may_hit_quorum = [](const RequestError& each) {
+    return each.client.starts_with("controller-") || each.client.starts_with("broker-") ||
+           each.client.ends_with('*');
+  };
+  if (std::ranges::any_of(scenario.errors, may_hit_quorum)) return facts;
   if (changes_quorum(scenario) || cluster.is_alone() || cluster.network.latency.p99 > kInTime)
     return facts;
   facts.controllers = controllers_of(scenario);
@@ -172,14 +184,7 @@ check::AvailabilityFacts neglect_facts(const Scenario& scenario, const sim::Faul
       facts.has_fixed_voters ? controllers_of(scenario) : numbers_up_to(cluster.nodes().size());
   facts.session_ns = milliseconds(session_ms).ns;
   facts.lag_ns = lag.ns;
-  const auto is_of_disk = [](const sim::PlannedFault& each) {
-    return sim::traits(each.kind).target == sim::FaultTarget::kDisk ||
-           each.kind == sim::FaultKind::kDiskDeath;
-  };
-  const bool waits_for_disks =
-      cluster.disk.count > 1 && std::ranges::any_of(plan.faults, is_of_disk) &&
-      std::ranges::count(missing_rules(scenario), "commit_without_failed_disk") > 0;
-  facts.serves_clients = !neglects_clients(scenario) && !waits_for_disks;
+  facts.serves_clients = !neglects_clients(scenario);
   facts.readers = readers_of(scenario);
   return facts;
 }

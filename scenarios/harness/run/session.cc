@@ -376,7 +376,7 @@ struct Session::State final : sim::EventObserver {
       aimed.emplace(scenario, result.begin, result.plan, *checks);
       result.recorder->add_observer(*aimed);
       result.recorder->add_observer(*checks);
-      result.recorder->add_observer(denials.emplace(*checks));
+      result.recorder->add_observer(denials.emplace(scenario, *checks));
       result.recorder->add_observer(ledger);
       ends.emplace(scenario);
       result.recorder->add_observer(*ends);

@@ -48,6 +48,20 @@ check::ClientSetup setup_of(const Client& client) {
   return setup;
 }
 
+// Returns the nodes of the clients with this client.id; -1 if it belongs to none of them.
+std::vector<int32_t> senders_of(const Scenario& scenario, const std::string& client_id) {
+  std::vector<int32_t> nodes;
+  auto node =
+      static_cast<int32_t>(scenario.cluster.brokers.size() + scenario.cluster.controllers.size());
+  for (const Client& each : scenario.clients) {
+    ++node;
+    const auto own = each.config.find("client.id");
+    if (client_id == (own == each.config.end() ? each.id : own->second)) nodes.push_back(node);
+  }
+  if (nodes.empty()) nodes.push_back(-1);
+  return nodes;
+}
+
 }  // namespace
 
 check::Setup setup_of(const Scenario& scenario) {
@@ -110,6 +124,10 @@ void Denials::on_event(const sim::EventView& event) {
   check::deliver<check::EventTypes<server::RequestFailed>>(
       event, [&](const server::RequestFailed& failed) {
         text = fmt::format("{} failed on demand with {}", failed.api, failed.error);
+        const size_t index = failed.number - 1;
+        for (const int32_t node : senders_of(scenario_, failed.client_id))
+          checks_.disturb(node,
+                          index < scenario_.errors.size() ? scenario_.errors[index].delay.ns : 0);
       });
   if (!text.empty())
     checks_.client_causes().deny(event.header, check::ClusterCauses::kAnyClient,

@@ -19,10 +19,12 @@ std::string lockout_in(const sim::EventView& event);
 // Passes on the lockouts and the errors on demand, which brokers report outside the history.
 class Denials final : public sim::EventObserver {
  public:
-  explicit Denials(check::CheckSuite& checks) : checks_(checks) {}
+  Denials(const Scenario& scenario, check::CheckSuite& checks)
+      : scenario_(scenario), checks_(checks) {}
   void on_event(const sim::EventView& event) override;
 
  private:
+  const Scenario& scenario_;
   check::CheckSuite& checks_;
 };
 

@@ -56,7 +56,7 @@ class Harm(unittest.TestCase):
 
     def with_reader(self, reader, fault):
         (self.folder / "a.json").write_text(json.dumps({
-            "version": 1, "topics": {"jobs": {}}, "until": {"time": "20s"}, "faults": {"timeline": [fault]},
+            "version": 1, "cluster": {"brokers": 3}, "topics": {"jobs": {}}, "until": {"time": "20s"}, "faults": {"timeline": [fault]},
             "clients": [{"id": "p", "type": "producer", "topic": "jobs", "rate": "5/s"}, {"id": "c", "topic": "jobs", **reader}]}))
         return run(self.folder / "a.json")
 
@@ -76,6 +76,7 @@ class Harm(unittest.TestCase):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")
         self.assertEqual(1, result["code"])
         self.assertAlmostEqual(result["account"]["site"]["latency_ms"]["max"], result["stalls"][0]["ms"], delta=1)
+        self.assertAlmostEqual(result["account"]["site"]["longest_silence_ms"], result["stalls"][0]["ms"], delta=1)
         self.assertRegex(result["text"], "late by up to .*\nbecause .*b3")
 
     def test_a_group_that_falls_behind_is_named_with_what_it_left(self):
@@ -123,6 +124,7 @@ def is_broken_beside_bystanders(file):
         scenario["cluster"].setdefault("config", {})["share.coordinator.state.topic.replication.factor"] = 99
     scenario["clients"].append({"id": "idle", "type": "consumer", "topic": "unused"})
     scenario.setdefault("faults", {}).setdefault("timeline", []).append({"at": "1ms", "kind": "clock_step", "by": "1h", "node": "idle"})
+    scenario.setdefault("errors", []).append({"api": "Fetch", "client": "idle", "error": "disconnect"})
     scenario.pop("expect", None)
     seed = scenario.get("seed", 1)
     return faultline("check", "-", "--seeds", f"{seed}..{seed + 59}", "--stop-on", "first", "--jobs", 1, text=json.dumps(scenario)).returncode == 1
@@ -133,6 +135,10 @@ class Bystanders(unittest.TestCase):
         for name in ("loss-excused.json", "hang-excused.json", "tombstone-excused.json"):
             self.assertEqual(1, faultline("check", name, "--seeds", "1..10", "--stop-on", "first").returncode, name)
             self.assertNotEqual(1, faultline("check", name, "--seeds", "1..3", "--set", "rules_off=[]").returncode, name)
+
+    def test_a_kill_excuses_no_loss(self):
+        done = faultline("check", "loss-excused.json", "--seeds", "1..10", "--stop-on", "first", "--set", 'properties=["no-lost-writes"]')
+        self.assertEqual(1, done.returncode, done.stdout)
 
     def test_each_bug_of_the_museum_stays_broken_beside_excusing_causes(self):
         files = [file for file in HERE.parents[2].glob("scenarios/museum/*-found.json") if '"violated"' in file.read_text(encoding="utf-8")]

@@ -23,10 +23,15 @@ constexpr int32_t kAudit = 5;
 constexpr int64_t kMs = 1'000'000;
 
 CheckSuite::Options with_clients(std::string group = {}) {
-  return {.faults_expected = false,
-          .clients = {{Story::kProducer, "p1", ClientType::kProducer, {"orders"}, {}},
-                      {Story::kConsumer, "c1", ClientType::kConsumer, {"orders"}, group},
-                      {kSecondConsumer, "c2", ClientType::kConsumer, {"orders"}, group}}};
+  CheckSuite::Options options{
+      .faults_expected = false,
+      .clients = {{Story::kProducer, "p1", ClientType::kProducer, {"orders"}, {}},
+                  {Story::kConsumer, "c1", ClientType::kConsumer, {"orders"}, group},
+                  {kSecondConsumer, "c2", ClientType::kConsumer, {"orders"}, group}}};
+  options.setup.clients = {
+      {Story::kProducer, {.name = "p1", .writes = "orders"}},
+      {Story::kConsumer, {.name = "c1", .topics = {"orders"}, .group = group}}};
+  return options;
 }
 
 // Reads records as another client than the story's consumer.
@@ -317,6 +322,7 @@ TEST(Account, members_of_a_group_share_what_was_read) {
 
 TEST(Account, silence_counts_while_something_waits) {
   Story story(with_clients());
+  story.tell(Story::kConsumer, history::ClientStarted{});
   story.open();
   story.write(1, 0);
   story.read(1, 0, {1});

@@ -321,7 +321,7 @@ TEST(Verdict, tells_why_it_would_be_unknown_where_something_is_violated) {
   const CheckReport report = story.end("the audit could not read everything back");
   EXPECT_EQ(violated(report), "L1") << report_text(report);
   EXPECT_EQ(report.verdict, Verdict::kViolated);
-  EXPECT_EQ(report.why_unknown, "the audit could not read everything back");
+  EXPECT_EQ(report.doubts, std::vector<std::string>{"the audit could not read everything back"});
 }
 
 TEST(Verdict, is_unknown_when_no_planned_fault_overlapped_a_write) {

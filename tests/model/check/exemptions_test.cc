@@ -84,14 +84,14 @@ Options three(bool) {
                       .serves_clients = true}};
 }
 
-struct Excuse {
+struct Case {
   ExemptionId id;
   const char* property;
   Options (*options)(bool applies);
   void (*tell)(Tale& t, bool applies);
 };
 
-const Excuse kExcuses[] = {
+const Case kExcuses[] = {
     {"topic-deleted", "I7", lone,
      [](Tale& t, bool applies) {
        t.open();
@@ -100,7 +100,8 @@ const Excuse kExcuses[] = {
      }},
     {"internal-records-lost", "T4", lone,
      [](Tale& t, bool applies) {
-       t.lose_power(applies ? "__consumer_offsets" : "mail", 1);
+       t.tell(2, IdentityGiven{"t", 7, 0});
+       t.lose_power(applies ? "__transaction_state" : "__consumer_offsets", 1);
        t.open_transaction();
        t.tell(1, StableRead{"orders", 0, 1, 1});
      }},
@@ -138,7 +139,8 @@ const Excuse kExcuses[] = {
      [](Tale& t, bool applies) {
        t.commit();
        t.tell(2, LogTruncated{"orders", 0, 0, ""});
-       t.tell(applies ? 2 : 3, NodeCrashed{"n", "power_loss"});
+       t.tell(2, NodeCrashed{"n", applies ? "power_loss" : "kill"});
+       if (applies) t.tell(2, DiskLost{"orders-0/0.log", 0, 100, "power_loss"});
        t.decide(1, 2, {1, 2});
      }},
     {"wrong-clock", "S4", lone,
@@ -315,7 +317,7 @@ TEST(Exemptions, excuse_their_case_and_nothing_beside_it) {
   for (const Exemption& exemption : kExemptions) {
     SCOPED_TRACE(exemption.id);
     const auto* const excuse =
-        std::ranges::find(kExcuses, exemption.id, [](const Excuse& each) { return each.id.id; });
+        std::ranges::find(kExcuses, exemption.id, [](const Case& each) { return each.id.id; });
     ASSERT_NE(excuse, std::end(kExcuses)) << "each exemption needs a test";
     for (const bool applies : {true, false}) {
       Tale tale(excuse->options(applies));
@@ -376,6 +378,53 @@ TEST(Watermarks, an_ack_of_all_replicas_shows_what_a_leader_has_committed) {
     EXPECT_EQ(
         std::ranges::count(report.property("I1")->findings, "leader-commits-first", &Finding::rule),
         acks == 1 ? 1 : 0);
+  }
+}
+
+TEST(Extent, a_loss_excuses_only_the_ids_of_its_partition_and_keeps_the_finding) {
+  for (const int32_t place : {0, 1}) {
+    Options options;
+    options.setup.topics["__transaction_state"].partitions = 2;
+    options.setup.place_of = [=](std::string_view, int32_t) { return place; };
+    Tale tale(options);
+    tale.tell(2, TransactionBegun{"t"});
+    tale.lose_power("__transaction_state", 1);
+    tale.tell(2, IdentityLost{"t"});
+    const CheckReport report = tale.end();
+    EXPECT_EQ(report.property("T6")->violations, place == 0 ? 0U : 1U);
+    EXPECT_EQ(report.property("T6")->findings.size(), 1U);
+  }
+}
+
+TEST(Extent, the_next_topic_of_a_name_is_judged_again) {
+  for (const int seconds : {0, 10}) {
+    Tale tale(three(true));
+    tale.commit();
+    tale.tell(9, OperationAsked{"delete-topic", "orders", ""});
+    tale.tell(1, LogDeleted{"orders", 0});
+    tale.lead(1, 0);
+    tale.wait(seconds);
+    tale.lead(2, 0);
+    EXPECT_EQ(tale.end().property("I6")->violations, seconds == 0 ? 0U : 1U);
+  }
+}
+
+TEST(Limits, come_from_the_scenario_and_not_from_the_broker) {
+  for (const int64_t ms : {0, 60'000}) {
+    Options options;
+    options.bounds.retentions["orders"] = {{ms}, {-1}};
+    options.bounds.transaction_timeouts_ns[2] = ms * 1'000'000;
+    Tale tale(options);
+    tale.open();
+    tale.write(1, 0);
+    tale.tell(1, LogStartMoved{"orders", 0, 1, "retention.ms", 0, -1, 0});
+    tale.tell(2, IdentityWanted{"t"});
+    tale.tell(2, TransactionBegun{"t"});
+    for (const char* phase : {"Ongoing", "PrepareAbort"})
+      tale.tell(1, TransactionDecided{"t", 7, 0, phase, 0, "writing"});
+    const CheckReport report = tale.end();
+    for (const char* id : {"S4", "T8"})
+      EXPECT_EQ(report.property(id)->violations, ms == 0 ? 0U : 1U) << id;
   }
 }
 

@@ -683,6 +683,7 @@ void expect_wait(bool is_forgotten, bool is_careful, Offset stable) {
   GroupStory story;
   if (is_careful) story.tell(3, history::ReadsCommitted{});
   story.make_reader();
+  story.tell(Story::kProducer, history::IdentityWanted{"till"});
   const history::PartitionDecided decided{"__transaction_state", 0, 1, 1, 1, {1}, {}, true};
   story.tell(Story::kBroker, decided);  // the new leader may have everything
   if (is_forgotten) story.lose_power("__transaction_state", 0);

@@ -10,7 +10,8 @@ import faultline as fl
 
 
 def test_a_run_tells_its_outcome_and_what_clients_felt(played: fl.Run) -> None:
-    lost, stalled, because, advice, promises, run = str(played).splitlines()
+    lost, stalled, because, advice, unread, _, promises, run = str(played).splitlines()
+    assert unread.startswith("UNREAD ")
     assert stalled.startswith("STALLED   all reads of c1") and because.split()[0] == "because" and "--set" in advice
     assert lost == f"LOST      {played.lost} of {played.account['p1']['acked']} acknowledged records"
     assert promises.startswith("PROMISES  none broken: ")

@@ -37,15 +37,6 @@ std::string told(const Counted& counted) {
   return text;
 }
 
-TEST(OutcomeText, names_a_property_that_was_switched_off) {
-  check::CheckReport report;
-  report.properties.emplace_back().property = check::property("T7");
-  report.properties.back().switched_off = check::ExemptionId("internal-records-lost");
-  EXPECT_EQ(outcome_of(report).back().text,
-            "no longer checked after an internal topic had lost committed records: each "
-            "transaction ends");
-}
-
 TEST(OutcomeText, is_good_only_if_nothing_was_lost) {
   EXPECT_EQ(
       told(report_of(Verdict::kHeld, 2055, 0)),

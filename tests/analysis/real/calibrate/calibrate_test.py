@@ -39,7 +39,7 @@ class Calibrate(unittest.TestCase):
     def test_a_scenario_runs_under_what_was_measured(self):
         with tempfile.TemporaryDirectory() as folder, Broker(BROKER) as broker:
             profile = os.path.join(folder, "profile.json")
-            done = faultline("calibrate", "--bootstrap", broker.address, "--pid", str(broker.process.pid), "--seconds", "3",
+            done = faultline("calibrate", "--bootstrap", broker.address, "--pid", str(broker.process.pid), "--seconds", "6",
                              "--out", profile, "--json")
             if done.returncode != 0 and is_busy():
                 self.skipTest(f"the machine is too busy to be measured: {done.stderr}")

@@ -14,16 +14,19 @@ namespace {
 // Nothing worked any more (L1), and whether a write was lost (H2) could not be checked.
 TEST(KeepJudged, makes_a_run_unknown_that_proves_nothing_of_what_is_asked) {
   for (const char* why : {"", "the audit could not read everything back"}) {
-    check::CheckReport report{.verdict = check::Verdict::kViolated, .why_unknown = why};
+    check::CheckReport report;
+    if (*why != 0) report.doubts.emplace_back(why);
     report.properties.push_back(
         {.property = check::property("H2"), .verdict = check::Verdict::kHeld});
     report.properties.push_back(
         {.property = check::property("L1"), .verdict = check::Verdict::kViolated});
     check::CheckReport all = report;
     keep_judged({}, all);
+    check::decide(all);
     EXPECT_EQ(all.verdict, check::Verdict::kViolated);
     EXPECT_EQ(all.why_unknown, "");
     keep_judged({"no-lost-writes"}, report);
+    check::decide(report);
     EXPECT_EQ(report.properties.size(), 1u);
     EXPECT_EQ(report.verdict, *why == 0 ? check::Verdict::kHeld : check::Verdict::kUnknown);
     EXPECT_EQ(report.why_unknown, why);

@@ -33,6 +33,11 @@ TEST(Swarm, each_knob_is_tiny_for_a_quarter_of_the_seeds_and_huge_for_a_quarter)
     for (const Override& setting : draw_settings(scenario, seed))
       ++seen[setting.path][setting.value];
   EXPECT_GE(seen.size(), 14u);
+  // The limits of brokers are only made small: most of them, for a quarter of the seeds.
+  EXPECT_NEAR(seen["cluster.config.group.share.partition.max.record.locks"]["100"], 190, 50);
+  EXPECT_EQ(std::erase_if(
+                seen, [](const auto& each) { return each.first.starts_with("cluster.config."); }),
+            6u);
   for (const auto& [path, values] : seen) {
     ASSERT_EQ(values.size(), 2u) << path;
     for (const auto& [value, count] : values) EXPECT_NEAR(count, 250, 60) << path << "=" << value;
