@@ -231,6 +231,8 @@ void AvailabilityChecks::on(const Moment& moment, const history::RunEnded& event
   for (const auto& [id, replicas] : replicas_) {
     const history::PartitionDecided& decided = cluster().at(id).decided;
     if (decided.leader < 0 || excuses("slow-replica", has_throttles_)) continue;
+    if (excuses("topic-deleted", excused().find(Excuse::kDeletedTopic, id.topic, 0) != nullptr))
+      continue;
     for (const int32_t member : replicas) {
       count_check();
       if (std::ranges::find(decided.in_sync, member) != decided.in_sync.end()) continue;

@@ -290,6 +290,9 @@ class ProgressChecker final : public MembersChecker {
   }
 
   void judge(const Moment& moment, const Place& place) {
+    if (excuses("topic-deleted",
+                excused().find(Excuse::kDeletedTopic, place.second.topic, 0) != nullptr))
+      return;
     count_check();
     if (!members().has_reader(place))
       return overdue(about(moment, place, "partition-has-reader", "it has no reader"), needed_,

@@ -72,6 +72,7 @@ std::string report_json(const CheckReport& report);
 
 class ClientCauses;
 class ClusterCauses;
+class ExcuseFinder;
 class ReplicaChecks;
 class SentRecords;
 class StallFinder;
@@ -146,7 +147,7 @@ class CheckSuite final : public sim::EventObserver {
   // Subscribed before the histories, so that checkers see them without the current event.
   OpenTransactions transactions_;
   Reachability reach_{options_.neglect};
-  std::shared_ptr<void> excuse_finder_;
+  std::unique_ptr<ExcuseFinder> excuse_finder_;
   std::unique_ptr<ClusterCauses> causes_;
   std::unique_ptr<ClientCauses> client_causes_;
   std::unique_ptr<StallFinder> stalls_;

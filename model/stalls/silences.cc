@@ -25,10 +25,14 @@ void StallFinder::each_silence(const Line& line, bool is_served, const auto& use
 }
 
 void StallFinder::note_silence(Line& line, bool is_served) {
-  each_silence(line, is_served, [&](const Line& each, Silence here, Silence anywhere) {
+  const auto note = [&](const Line& each, Silence here, Silence anywhere) {
     lines_[each.number].longest.raise_to(here);
     each.party->longest.raise_to(anywhere);
-  });
+  };
+  each_silence(line, is_served, note);
+  // The first line that is served after a pause need not be the one that has waited longest.
+  if (is_served && line.partition != nullptr && now_ns_ - line.party->served_ns >= kSecondNs)
+    for (const Line* const each : line.party->lines) each_silence(*each, /*is_served=*/false, note);
   line.unproved_ns = 0;
   if (is_served && line.partition != nullptr) line.served_ns = line.party->served_ns = now_ns_;
 }

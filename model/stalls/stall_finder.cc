@@ -2,6 +2,7 @@
 #include "model/stalls/stall_finder.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -408,7 +409,9 @@ void StallFinder::on(const Moment&, const TailRemoved& event) {
   for (Line* const line : log.lines) {
     if (line->activity != Activity::kReads || line->position < log.end) continue;
     line->position = log.end;
+    const std::pair served(line->served_ns, line->party->served_ns);
     end(line);
+    std::tie(line->served_ns, line->party->served_ns) = served;  // it has received nothing
   }
 }
 

@@ -7,10 +7,9 @@
 namespace faultline::check {
 namespace {
 
-class ExcuseFinder : public ClusterReader {
+class Finder final : public ExcuseFinder {
  public:
-  ExcuseFinder(Excuses& excuses, StoresKey stores)
-      : excuses_(excuses), stores_(std::move(stores)) {}
+  Finder(Excuses& excuses, StoresKey stores) : excuses_(excuses), stores_(std::move(stores)) {}
 
   void on(const Moment& moment, const history::IdentityWanted& event) { use(moment, event.id); }
   void on(const Moment& moment, const history::TransactionBegun& event) { use(moment, event.id); }
@@ -133,8 +132,8 @@ class ExcuseFinder : public ClusterReader {
 
 }  // namespace
 
-std::shared_ptr<void> make_excuse_finder(EventBus& bus, StoresKey stores) {
-  return subscribed<ExcuseFinder>(bus, bus.excused(), std::move(stores));
+std::unique_ptr<ExcuseFinder> make_excuse_finder(EventBus& bus, StoresKey stores) {
+  return subscribed<Finder>(bus, bus.excused(), std::move(stores));
 }
 
 }  // namespace faultline::check

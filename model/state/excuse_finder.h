@@ -12,7 +12,12 @@ namespace faultline::check {
 // Returns whether this partition of an internal topic stores the group or transactional.id.
 using StoresKey = std::function<bool(const TopicPartition& partition, const std::string& key)>;
 
+class ExcuseFinder : public ClusterReader {
+ public:
+  virtual ~ExcuseFinder() = default;
+};
+
 // Returns a subscriber that adds to the excuses of the bus. Call it before checkers subscribe.
-std::shared_ptr<void> make_excuse_finder(EventBus& bus, StoresKey stores);
+std::unique_ptr<ExcuseFinder> make_excuse_finder(EventBus& bus, StoresKey stores);
 
 }  // namespace faultline::check

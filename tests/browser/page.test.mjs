@@ -80,7 +80,7 @@ test("outcome, story and findings stand beside the picture", () => withPage(gate
 
 test("a loss that broke no promise is not shown in green", () => withPage(cache, {}, async (page) => {
   const told = await page.evaluate(`[...document.querySelectorAll("#outcome .line:not(.detail)")].map((line) => [line.innerText.split(/\\s/)[0], line.lastChild.className])`);
-  assert.deepEqual(told, [["LOST", "warn"], ["STALLED", "warn"], ["PROMISES", ""], ["RULES", ""]]);
+  assert.deepEqual(told, [["LOST", "warn"], ["STALLED", "warn"], ["REFUSED", "warn"], ["PROMISES", ""], ["RULES", ""]]);
   const checked = await page.evaluate(`[...document.querySelectorAll("#properties tr")].map((row) => [row.className, row.textContent])`);
   for (const [mood, text] of checked) assert.equal(text.includes("permitted"), mood === "warn" && !text.includes("untested"), text);
 }));

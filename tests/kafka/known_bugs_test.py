@@ -37,7 +37,7 @@ BUGS = {
                  Outcome("4.0.2", [r"late +300 read", (r"(?s)b2  TRACE [^\n]*assignedPartitions=\S+ partitions=\[0, 1\]"
                                                        r"(?:(?!CurrentMemberAssignmentKey).)*[^\n]*assignedPartitions=\S+ partitions=\[1\]")])),
     "20115": Bug(Outcome("4.1.0", [r"Failed to unload metadata .*NotLeaderOrFollowerException"]),
-                 Outcome("4.2.0", [r"PROMISES +kept"])),
+                 Outcome("4.2.0", [r"PROMISES +(kept|none broken)"])),
     "20310": Bug(Outcome("4.0.2", [r"rejected: INVALID_PRODUCER_ID_MAPPING"]),
                  Outcome("4.4.0", [r"reached epoch 32765", r"Shutdown broker because all log dirs", r"4 sent, 4 acked"])),
 }

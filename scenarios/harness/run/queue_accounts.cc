@@ -93,6 +93,11 @@ void QueueAccounts::on(const history::BrokerAcked& event) {
     acked_[{event.topic, event.partition}][event.base_offset] = {event.last_offset, now_ns_};
 }
 
+void QueueAccounts::on(const history::LogStartMoved& event) {
+  Offset& start = starts_[{event.topic, event.partition}];
+  start = std::max(start, event.start_offset);
+}
+
 void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
                            QueueAccount& account) const {
   const auto add = [&](std::string_view fate, Offset offset) {
@@ -108,12 +113,16 @@ void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
   }
   const auto acked = acked_.find(partition);
   if (acked == acked_.end()) return;
+  const Offset log_start = starts_.contains(partition) ? starts_.at(partition) : 0;
   for (const auto& [first, batch] : acked->second) {
     for (Offset offset = std::max(first, queue.start); offset <= batch.last; ++offset) {
       const auto record = queue.records.find(offset);
       const bool is_over = record != queue.records.end() && !record->second.outcome.empty();
       if (!is_over) add(QueueAccount::kUnfinished, offset);
       const int64_t length_ns = (is_over ? record->second.over_ns : now_ns_) - batch.time_ns;
+      const bool is_deleted = is_over && record->second.outcome == QueueAccount::kDeleted;
+      const bool is_reused = length_ns < -check::kSecondNs;
+      account.skipped += (is_deleted && offset < log_start) || is_reused ? 1 : 0;
       account.is_stuck |=
           !is_over && length_ns >= check::kStallMinNs && record != queue.records.end();
       if (length_ns <= account.longest_wait.length_ns) continue;
@@ -140,6 +149,7 @@ void QueueAccounts::add_to(check::CheckReport& report) const {
       if (account == report.account.end() || account->type != check::ClientType::kConsumer)
         continue;
       account->left_unread = std::max(account->left_unread, std::exchange(left, 0));
+      account->skipped = std::exchange(group.skipped, 0);
       account->read = worker.taken;
       account->read_again = worker.taken_again;
       // Idle workers are no sign of trouble; `longest_wait` is.

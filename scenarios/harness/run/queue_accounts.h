@@ -54,6 +54,7 @@ struct QueueAccount {
   uint64_t delivered = 0;  // records, however often
   std::map<std::string_view, QueueRecords> records;
   bool is_stuck = false;  // a delivered record has been unfinished for as long as a stall
+  uint64_t skipped = 0;   // deleted unfinished, or written at an offset that was finished before
   Wait longest_wait;
   std::vector<WorkerAccount> workers;
 };
@@ -90,9 +91,11 @@ class QueueAccounts final : public sim::EventObserver {
   void on(const history::ShareTaken& event);
   void on(const history::ShareEnded& event);
   void on(const history::BrokerAcked& event);
+  void on(const history::LogStartMoved& event);
   void sum_up(const TopicPartition& partition, const Queue& queue, QueueAccount& account) const;
 
   sim::EventObserver* const next_;
+  std::map<TopicPartition, Offset> starts_;  // of logs that have lost their head
   bool has_queues_ = false;
   int64_t now_ns_ = 0;
   std::map<std::string, QueueAccount> groups_;  // with their workers only

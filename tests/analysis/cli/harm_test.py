@@ -48,7 +48,7 @@ class Harm(unittest.TestCase):
         self.assertIn(f"REPEATED {count} inputs", result["text"])
         self.assertEqual([1, 0], [run("processed-twice.json", f"expect.duplicates_max={limit}")["code"] for limit in (count - 1, count)])
         self.assertEqual(1, faultline("check", "processed-twice.json", "--seeds", 1, "--symptom", "duplicated").returncode)
-        self.assertRegex(faultline("check", "processed-twice.json", "--seeds", 1).stdout, rf"(?s)REPEATED +{count} .*none broken.*WARNING")
+        self.assertRegex(faultline("check", "processed-twice.json", "--seeds", 1).stdout, rf"(?s)REPEATED +{count} .*none broken.*PERMITTED")
 
     def test_refused_records_need_no_stall(self):
         result = self.harmed("refused-records.yaml")
@@ -70,7 +70,11 @@ class Harm(unittest.TestCase):
     def test_a_reader_without_a_start_position_is_harmed_but_breaks_no_promise(self):
         result = self.with_reader({"type": "consumer", "config": {"group.id": "g", "auto.offset.reset": "none"}},
                                   {"at": "3s", "episode": 1, "kind": "kill", "node": "b1", "restart_after": "1s"})
-        self.assertRegex(result["text"], "(?s)auto.offset.reset is none.*UNREAD.*none broken")
+        self.assertRegex(result["text"], "(?s)none broken.*auto.offset.reset is none.*UNREAD")
+
+    def test_a_queue_reports_what_it_skips_at_reused_offsets_or_after_a_deletion(self):
+        self.assertEqual(33, self.harmed("queue-skips.json")["account"]["q"]["skipped"])
+        self.assertIn("UNREAD 51 ", self.harmed("queue-deleted.json")["text"])
 
     def test_a_trickle_of_acks_hides_no_delay(self):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")
