@@ -33,6 +33,10 @@ void StallFinder::note_silence(Line& line, bool is_served) {
   // The first line that is served after a pause need not be the one that has waited longest.
   if (is_served && line.partition != nullptr && now_ns_ - line.party->served_ns >= kSecondNs)
     for (const Line* const each : line.party->lines) each_silence(*each, /*is_served=*/false, note);
+  // A reader may get a record before its writer gets the ack.
+  if (line.activity == Activity::kReads && now_ns_ - line.served_ns >= kSecondNs)
+    for (const Line* const each : logs_[*line.partition].lines)
+      each_silence(*each, /*is_served=*/false, note);
   line.unproved_ns = 0;
   if (is_served && line.partition != nullptr) line.served_ns = line.party->served_ns = now_ns_;
 }

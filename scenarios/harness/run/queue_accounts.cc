@@ -89,8 +89,17 @@ void QueueAccounts::on(const ShareEnded& event) {
 }
 
 void QueueAccounts::on(const history::BrokerAcked& event) {
-  if (!event.is_duplicate)
-    acked_[{event.topic, event.partition}][event.base_offset] = {event.last_offset, now_ns_};
+  if (event.is_duplicate) return;
+  const TopicPartition id{event.topic, event.partition};
+  std::map<Offset, Acked>& acked = acked_[id];
+  const auto end = acked.upper_bound(event.last_offset);
+  // After a loss, new records may even lie before the start of a queue.
+  if (end != acked.begin() && std::prev(end)->second.last >= event.base_offset)
+    for (const auto& [place, queue] : queues_)
+      if (place.second == id && event.base_offset < queue.start)
+        groups_[place.first].skipped +=
+            static_cast<uint64_t>(std::min(queue.start, event.last_offset + 1) - event.base_offset);
+  acked[event.base_offset] = {event.last_offset, now_ns_};
 }
 
 void QueueAccounts::on(const history::LogStartMoved& event) {

@@ -39,8 +39,9 @@ TEST(AccountCases, what_acks_0_loses_is_counted_and_never_called_nothing) {
 
 TEST(AccountCases, a_consumer_that_was_silent_for_half_a_minute_says_so) {
   const nlohmann::json account = account_of("consumer-is-silent");
-  EXPECT_NEAR(account["c1"]["longest_silence_ms"].get<double>(), 30'000, 2'500) << account;
-  EXPECT_NEAR(account["c1"]["longest_silence_at_ms"].get<double>(), 20'000, 100) << account;
+  // Like its stall, it begins with the first ack after the restart, and ends with its timeout.
+  EXPECT_NEAR(account["c1"]["longest_silence_ms"].get<double>(), 27'000, 500) << account;
+  EXPECT_NEAR(account["c1"]["longest_silence_at_ms"].get<double>(), 23'100, 100) << account;
   EXPECT_GT(account["c1"]["lag_max"], 2'000) << account;
 }
 

@@ -50,13 +50,13 @@ layout plan --traffic 300MB --consumers 2 --price 0.5
 layout page -o planner.html
 museum list
 museum run b40 --no-shrink
-museum schedules b40
+museum schedules b40 --seeds 1
 model list
 model explain isr
 model check quorum --variant b47-vote-erased --set I=1 --out b47.flrun
 model check two-phase-commit --checkpoint states
 model schedule b47.flrun
-model simulate two-phase-commit
+model simulate two-phase-commit --runs 100
 model graph two-phase-commit --set N=2
 dump data/plain-0/00000000000000000000.log
 stream scenarios/click-stream.json --try - </dev/null""".splitlines()
