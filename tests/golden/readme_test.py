@@ -21,7 +21,7 @@ import draw  # noqa: E402 - beside the picture that it draws
 
 BLOCK = re.compile(r"(<!-- demo:.*?-->\n```\n)(.*?)(```\n<!-- end of demo -->)", re.S)
 
-COMPARED = re.compile(r"^    faultline (compare .*)$", re.M)
+COMPARED = re.compile(r"^    faultline (compare .*)$", re.MULTILINE)
 SEEDS_THAT_LOSE = re.compile(r"(with `acks=1`, )(\d+ of \d+)( seeds lose records; with `acks=all`, none)")
 
 

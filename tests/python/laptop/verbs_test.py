@@ -59,10 +59,10 @@ model schedule b47.flrun
 model simulate two-phase-commit --runs 100
 model graph two-phase-commit --set N=2
 dump data/plain-0/00000000000000000000.log
-stream scenarios/click-stream.json --try - </dev/null""".splitlines()
+stream scenarios/streams/active-customers.json --try - </dev/null""".splitlines()
 _ONLY_NATIVE = ("import --bootstrap 127.0.0.1:1", "calibrate --bootstrap 127.0.0.1:1 --out mine.json", "certificates tls",
                 "layout play now.txt", "layout score now.txt --check", "review --bootstrap 127.0.0.1:1",
-                "stream scenarios/click-stream.json --bootstrap 127.0.0.1:1 --data s1", f"why {_BUG} --since {_NATIVE}")
+                "stream scenarios/streams/active-customers.json --bootstrap 127.0.0.1:1 --data s1", f"why {_BUG} --since {_NATIVE}")
 
 
 def prepared(folder):
