@@ -19,6 +19,7 @@ struct ApplicationRights {
   std::vector<std::string> apps;   // "CLIENT=COMMAND"
   std::vector<std::string> exits;  // "CLIENT=CODE"
   std::string brokers;             // replaces cluster.software; empty: the scenario's own value
+  std::string clients;             // the library of all producers, consumers and processors
   bool allow_commands = false;
 };
 

@@ -10,6 +10,7 @@
 
 #include "broker/base/bytes.h"
 #include "broker/history/sends.h"
+#include "broker/wire/record.h"
 
 namespace faultline::client {
 
@@ -26,6 +27,18 @@ uint64_t digest_of(const Record& record) {
   if (record.headers.empty()) return history::record_digest({});
   const std::optional<Slice> first = record.headers.front().second;
   return history::record_digest(first ? first->view() : Bytes{});
+}
+
+// Returns the same for a record in a batch.
+inline uint64_t digest_on_wire(const wire::RecordView& record) {
+  wire::HeaderIterator all = record.headers();
+  for (auto header = all.next(); header; header = all.next())
+    if (header->key == kIdentityHeader && header->value)
+      return history::record_digest(*header->value);
+  if (record.value) return history::record_digest(*record.value);
+  wire::HeaderIterator headers = record.headers();
+  const auto first = headers.next();
+  return history::record_digest(first && first->value ? *first->value : Bytes{});
 }
 
 }  // namespace faultline::client

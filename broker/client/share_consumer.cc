@@ -3,10 +3,13 @@
 
 #include <algorithm>
 
+#include "broker/client/record_identity.h"
 #include "broker/history/log.h"
 #include "broker/history/shares.h"
+#include "broker/history/work.h"
 #include "broker/wire/messages/find_coordinator.h"
 #include "broker/wire/messages/share_group_heartbeat.h"
+#include "broker/wire/record.h"
 #include "broker/wire/record_batch.h"
 
 namespace faultline::client {
@@ -30,6 +33,25 @@ std::map<Offset, Offset> ends_of(const Slice& batches) {
     position += batch->size();
   }
   return ends;
+}
+
+// Returns the records of these batches, without markers.
+std::vector<history::PolledRecord> records_in(const Slice& batches) {
+  constexpr size_t kPlainBytesMax = size_t{1} << 30;
+  std::vector<history::PolledRecord> records;
+  for (size_t position = 0; position < batches.size();) {
+    const auto batch = wire::batch_at_start(batches.subslice(position).view());
+    if (!batch) break;
+    const auto plain =
+        wire::plain_records(batches.subslice(position, batch->size()), kPlainBytesMax);
+    position += batch->size();
+    if (!plain || batch->is_control()) continue;
+    wire::RecordIterator each(plain->view(), batch->record_count());
+    while (const auto record = each.next())
+      records.push_back(
+          {record->offset_in(*batch), digest_on_wire(*record), record->timestamp_in(*batch)});
+  }
+  return records;
 }
 
 }  // namespace
@@ -243,7 +265,17 @@ void ShareConsumer::receive(int32_t leader, const PartitionId& id,
                             const wire::ShareFetchResponse::Topic::Partition& answer,
                             std::vector<SharedRecords>* to) {
   const std::map<Offset, Offset> ends = ends_of(answer.records);
+  const std::vector<history::PolledRecord> records = records_in(answer.records);
+  const auto from = [&](Offset offset) {
+    return std::ranges::lower_bound(records, offset, {}, &history::PolledRecord::offset);
+  };
   for (const auto& acquired : answer.acquired_records) {
+    emit(env_.probe, 0,
+         history::ShareReceived{names_[id.first],
+                                id.second,
+                                acquired.delivery_count,
+                                {from(acquired.first_offset),
+                                 from(std::max(acquired.first_offset, acquired.last_offset + 1))}});
     to->push_back({{names_[id.first], id.second},
                    acquired.first_offset,
                    acquired.last_offset,

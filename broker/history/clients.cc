@@ -13,6 +13,7 @@
 #include "broker/history/programs.h"
 #include "broker/history/shares.h"
 #include "broker/history/streams.h"
+#include "broker/history/traffic.h"
 #include "broker/history/transactions.h"
 #include "broker/history/work.h"
 
@@ -26,6 +27,12 @@ template struct Codec<history::RecordsDropped>;
 template struct Codec<history::WindowCounted>;
 template struct Codec<history::DeadlineSet>;
 template struct Codec<history::WorkBegan>;
+template struct Codec<history::ShareReceived>;
+template struct Codec<history::ShareWorked>;
+template struct Codec<history::ClientNamed>;
+template struct Codec<history::SendDelayed>;
+template struct Codec<history::SendRetried>;
+template struct Codec<history::ReadFrom>;
 template struct Codec<history::EpisodeBegan>;
 template struct Codec<history::EpisodeEnded>;
 template struct Codec<history::ClosingBegan>;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Events of an application that does not poll. See records.h for the rules of all
-// events.
+// Events of an application that works on records. See records.h for the rules of all events.
 #pragma once
 
 #include <vector>
 
 #include "broker/history/commits.h"
+#include "broker/history/reads.h"
 
 namespace faultline::history {
 
@@ -20,6 +20,38 @@ struct WorkBegan {
     a.field("records", records);
     a.field("duration_ns", duration_ns);
     a.field("ends", ends);
+  }
+};
+
+// A worker of a queue (KIP-932) has received these records.
+struct ShareReceived {
+  static constexpr MessageSpec kSpec = event_spec("client.share_received");
+  static constexpr EventType kType = event_type<ShareReceived>(0x12c8, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  int16_t deliveries = 0;  // including this one
+  std::vector<PolledRecord> records;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("deliveries", deliveries);
+    a.field("records", records);
+  }
+};
+
+// The worker has accepted or rejected these offsets. Its broker may never learn of that.
+struct ShareWorked {
+  static constexpr MessageSpec kSpec = event_spec("client.share_worked");
+  static constexpr EventType kType = event_type<ShareWorked>(0x12c9, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  Offset start = 0;
+  Offset end = 0;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("start", start);
+    a.field("end", end);
   }
 };
 

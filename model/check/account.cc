@@ -67,7 +67,7 @@ Harm ClientAccount::harm() const {
           .doubled = doubled + sent_again,
           .processed_twice = processed_twice,
           .aborted_but_read = aborted_but_read,
-          .never_processed = skipped + left_unread,
+          .never_processed = skipped + left_unread + given_up,
           .clients_ended = ended_with.empty() ? 0U : 1U,
           .not_read_back = not_read_back};
 }

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,9 +37,22 @@ struct AccountedClient {
 struct ProgramEnds {
   uint64_t count = 0;
   int64_t exit_code = 0;
-  std::string last_line;      // the last one that it printed
-  uint64_t busy_seconds = 0;  // seconds in which it polled without waiting
-  std::string missed;         // system calls that are not simulated, and what to do instead
+  std::string last_line;           // the last one that it printed
+  uint64_t busy_seconds = 0;       // seconds in which it polled without waiting
+  std::vector<std::string> crash;  // the lines that name the exception of its last failure
+  std::string missed;              // system calls that are not simulated, and what to do instead
+};
+
+// What one producer or group inside a program did with one topic.
+struct AccountPart {
+  bool is_writer = false;
+  std::string name;  // the client.id of a producer; a group, or "" for consumers outside groups
+  std::string topic;
+  uint64_t sent = 0;
+  uint64_t acked = 0;
+  uint64_t lost = 0;
+  uint64_t read = 0;
+  uint64_t read_again = 0;
 };
 
 struct ClientAccount {
@@ -51,6 +65,15 @@ struct ClientAccount {
   std::map<std::string, PartitionSilence> partition_silences;
   ProgramEnds ends;
   std::string ended_with;  // the error that last ended it; empty: none
+
+  // --- programs ---
+  std::set<std::string> libraries;  // as they name themselves: "kafka-python 3.0.13"
+  bool has_spoken = false;          // it has sent a request of Kafka's protocol
+  std::vector<AccountPart> parts;
+  // The longest time in which its library may have held or dropped records that the wire never
+  // showed. Its waits and refusals are then lower bounds.
+  int64_t unseen_ns = 0;
+  int64_t unsure_reads_ns = 0;  // for so long it has either waited for records or not wanted any
 
   // --- producers; each record sent is acked, refused or in doubt ---
   uint64_t sent = 0;                        // records that the application passed to the producer
@@ -80,9 +103,10 @@ struct ClientAccount {
   uint64_t read = 0;
   uint64_t skipped = 0;     // never delivered, although it has read later records
   uint64_t read_again = 0;  // had been read before, by it or another member of its group
-  uint64_t left_unread =
-      0;  // at the end, by a reader that was far behind; a group's first member has all
-  uint64_t lag_max = 0;  // records behind the end of a partition
+  // At the end, by a reader that was far behind. A group's first member has all.
+  uint64_t left_unread = 0;
+  uint64_t given_up = 0;  // by a queue, which had delivered them as often as it may
+  uint64_t lag_max = 0;   // records behind the end of a partition
 
   uint64_t refused_count() const;
   Harm harm() const;

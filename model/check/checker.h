@@ -56,7 +56,9 @@ class PropertyChecker : public Checker {
     ++result_.violations;
     // Counted by topic: if a topic is deleted, its violations are dismissed (see CheckSuite).
     uint64_t& count = result_.violations_in[finding.subject.partition.topic];
-    if (++count <= PropertyResult::kFindingsMax)
+    // The findings about one client must not crowd out the first about another.
+    const bool is_new = ++result_.violations_of[finding.subject.name] == 1;
+    if (++count <= PropertyResult::kFindingsMax || is_new)
       return result_.findings.push_back(std::move(finding));
     Finding& latest = result_.latest_in[finding.subject.partition.topic];
     latest = std::move(finding);

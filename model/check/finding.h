@@ -56,10 +56,11 @@ struct PropertyResult {
   Verdict verdict = Verdict::kUnknown;
   uint64_t checks = 0;  // how often the run tested it
   uint64_t violations = 0;
-  std::map<std::string, uint64_t> violations_in;  // by topic
-  uint64_t permitted = 0;                         // records lost, as the settings permit
-  std::vector<Finding> findings;                  // the first of each kind; more are only counted
-  std::map<ExemptionId, uint64_t> excused{};      // cases that were not judged
+  std::map<std::string, uint64_t> violations_in;    // by topic
+  std::map<std::string, uint64_t> violations_of{};  // by Subject::name
+  uint64_t permitted = 0;                           // records lost, as the settings permit
+  std::vector<Finding> findings;                    // the first of each kind; more are only counted
+  std::map<ExemptionId, uint64_t> excused{};        // cases that were not judged
   std::map<std::string, Finding> latest_in{};  // by topic: the last violation that was only counted
   int64_t too_short_ns = 0;  // how much longer the run must be to decide a case that is still open
   std::set<std::string> permissions{};  // what happened, and the setting by which Kafka permits it

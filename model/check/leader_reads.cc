@@ -39,6 +39,10 @@ void LeaderReads::on(const Moment& moment, const history::FetchSent& event) {
   fetches_[moment.header.id] = seen;
 }
 
+void LeaderReads::on(const Moment& moment, const history::ReadFrom& event) {
+  brokers_[{moment.header.node, moment.header.entity, cluster().at(event).number}] = event.broker;
+}
+
 void LeaderReads::on(const Moment& moment, const history::Polled& event) {
   const TopicPartition& id = cluster().at(event).name;
   Seen& seen = seen_in(cluster().at(event));
@@ -47,6 +51,12 @@ void LeaderReads::on(const Moment& moment, const history::Polled& event) {
   const Seen fetch = found->second;
   fetches_.erase(found);
   if (fetch.claim_changes != seen.claim_changes) return;
+  // From version 11 of Fetch on, any replica answers a consumer (FetchParams.fetchOnlyLeader).
+  const PartitionState& partition = cluster().at(event);
+  const auto broker = brokers_.find({moment.header.node, moment.header.entity, partition.number});
+  if (excuses("follower-read", broker != brokers_.end() && broker->second > 0 &&
+                                   broker->second != partition.leader().node))
+    return;
   tell(seen, event.high_watermark, moment.header.id);
   count_check();
   if (event.high_watermark >= fetch.known_end) return;

@@ -3,11 +3,12 @@
 // sent after an ack with acks=all sees a log that holds the record, and the high watermark in
 // replies never goes back. Each change of leaders starts the comparison again: a replaced leader
 // may return old data, and a new one learns a little later how much of its log is committed.
-// Consumers that may read from followers are not judged.
+// Fetches that a follower may have answered are not judged.
 #pragma once
 
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "broker/base/indexed_map.h"
@@ -23,6 +24,7 @@ class LeaderReads final : public PropertyChecker {
 
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::FetchSent& event);
+  void on(const Moment& moment, const history::ReadFrom& event);
   void on(const Moment& moment, const history::Polled& event);
 
  private:
@@ -37,6 +39,8 @@ class LeaderReads final : public PropertyChecker {
   static void tell(Seen& seen, Offset end, EventId event);
 
   const std::set<int32_t> nearby_readers_;  // nodes
+  // The broker that answers a consumer of a program, by its node, entity and partition.
+  std::map<std::tuple<int32_t, uint64_t, uint32_t>, int32_t> brokers_;
   ByPartition<Seen> seen_;
   IndexedMap<EventId, Seen> fetches_;  // unanswered
 };

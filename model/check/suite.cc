@@ -6,8 +6,9 @@
 #include <charconv>
 #include <iterator>
 
+#include "model/check/account_keeper.h"
 #include "model/check/replica_checks.h"
-#include "model/harm/sent_records.h"
+#include "model/harm/waits.h"
 #include "model/stalls/stall_finder.h"
 #include "model/state/excuse_finder.h"
 
@@ -27,6 +28,7 @@ void add(PropertyResult result, std::vector<PropertyResult>& results) {
   known->violations += result.violations;
   known->permitted += result.permitted;
   for (const auto& [topic, count] : result.violations_in) known->violations_in[topic] += count;
+  for (const auto& [name, count] : result.violations_of) known->violations_of[name] += count;
   for (const auto& [reason, count] : result.excused) known->excused[reason] += count;
   known->latest_in.merge(result.latest_in);
   known->too_short_ns = std::max(known->too_short_ns, result.too_short_ns);
@@ -38,10 +40,26 @@ void add(PropertyResult result, std::vector<PropertyResult>& results) {
     known->verdict = Verdict::kHeld;
 }
 
+// Each client that gets an account is measured, even if its settings are unknown.
+CheckSuite::Options with_all_clients(CheckSuite::Options options) {
+  for (const AccountedClient& client : options.clients)
+    options.setup.clients.try_emplace(
+        client.node, ClientSetup{.name = client.name,
+                                 .is_program = client.type == ClientType::kApplication,
+                                 .group = client.group});
+  return options;
+}
+
 }  // namespace
 
-CheckSuite::CheckSuite(const Options& options) : options_(options), bus_(options.bounds) {
+CheckSuite::CheckSuite(const Options& options)
+    : options_(with_all_clients(options)), bus_(options.bounds) {
   const bool is_cluster = options.scope == Scope::kCluster;
+  parties_ = subscribed<Parties>(bus_, options_.setup.clients);
+  records_ = subscribed<SentRecords>(bus_, options_.setup.clients, options.uncompacted_topics);
+  receipts_ = std::make_unique<Receipts>(*parties_, *records_);
+  waits_ = subscribed<Waits>(bus_, *parties_, *records_, *receipts_, options_.setup.least);
+  bus_.subscribe(*receipts_);
   bus_.subscribe(transactions_);
   bus_.subscribe(reach_);
   excuse_finder_ = make_excuse_finder(
@@ -51,11 +69,8 @@ CheckSuite::CheckSuite(const Options& options) : options_(options), bus_(options
       });
   causes_ = subscribed<ClusterCauses>(bus_, options_.setup, reach_);
   client_causes_ = subscribed<ClientCauses>(bus_, options_.setup, *causes_, reach_, transactions_);
-  stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *client_causes_);
+  stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *waits_, *client_causes_);
   make_checkers();
-  std::map<int32_t, std::string> groups;
-  for (const AccountedClient& client : options.clients) groups[client.node] = client.group;
-  records_ = subscribed<SentRecords>(bus_, std::move(groups), options.uncompacted_topics);
   account_ = subscribed<AccountKeeper>(bus_, options.clients);
   logs_ = subscribed<LogEvents>(bus_, bus_, partitions_, is_cluster);
   acked_ = subscribed<PartitionEvents>(bus_, bus_, partitions_, replicas_,
@@ -77,8 +92,9 @@ void CheckSuite::on(const Moment&, const history::SendInvoked&) {
   for (auto& [fault, is_overlapping] : active_faults_) is_overlapping = true;
 }
 
-void CheckSuite::on(const Moment&, const history::NodeCrashed&) {
+void CheckSuite::on(const Moment& moment, const history::NodeCrashed&) {
   crash_overlapped_ |= is_send_under_way() || !transactions_.open_at_leaders().empty();
+  if (options_.setup.clients.contains(moment.header.node)) bus_.publish(moment, ClientDied{});
 }
 
 void CheckSuite::on(const Moment& moment, const history::FaultInjected& event) {
@@ -139,6 +155,20 @@ bool CheckSuite::is_undecided() const {
   return is_undecided;
 }
 
+void CheckSuite::measure(CheckReport& report) const {
+  RecordCounts records = records_->count(now_ns_);
+  account_->prove_losses(clients(), partitions_, records);
+  const std::vector<WantedRecords> wanted = records_->wanted(records.fates);
+  const WaitCounts waits = waits_->count(wanted);
+  report.account = account_->close(clients(), records, receipts_->count(wanted, now_ns_), waits);
+  std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
+  for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
+  report.lag_max_ns = waits.lag_max_ns;
+  report.stalls = stalls_->explain(waits.waits);
+  report.timeline = waits_->timeline();
+  report.timeline.marks = stalls_->marks();
+}
+
 CheckReport CheckSuite::report() {
   CheckReport report = counts_;
   report.offsets_reused = logs_->offsets_reused();
@@ -163,17 +193,7 @@ CheckReport CheckSuite::report() {
     ++report.faults;
     report.faults_overlapping += is_overlapping ? 1 : 0;
   }
-  report.account = account_->close(clients(), partitions_, records_->count(), now_ns_);
-  std::map<std::string, uint64_t> left = stalls_->left_unread(*records_);
-  std::map<std::string, Silences> silences = stalls_->silences();
-  for (ClientAccount& client : report.account) {
-    client.left_unread = left[client.name];
-    client.longest_silence = silences[client.name].longest;
-    client.partition_silences = std::move(silences[client.name].by_topic);
-  }
-  report.lag_max_ns = stalls_->lag_max_ns();
-  report.stalls = stalls_->stalls();
-  report.timeline = stalls_->timeline();
+  measure(report);
   note_doubts(report);
   decide(report);
   return report;
@@ -197,8 +217,20 @@ void CheckSuite::note_doubts(CheckReport& report) const {
   };
   const bool has_violated = std::ranges::any_of(report.properties, is_violated);
   // A fault that destroyed acknowledged records has met them, even between two sends.
-  const bool is_overlapped =
-      report.faults_overlapping > 0 || crash_overlapped_ || report.harm().lost > 0;
+  // A library may hold records during a fault, so that the wire shows none of them.
+  const auto was_held = [&](const ClientAccount& client) {
+    const Silence& wait = client.longest_silence;
+    const auto is_within = [&](const Timeline::Mark& mark) {
+      return wait.from_ns - kSecondNs <= mark.time_ns &&
+             mark.time_ns <= wait.from_ns + wait.length_ns;
+    };
+    return client.has_spoken && client.sent > 0 &&
+           (client.unseen_ns > 0 ||
+            (wait.length_ns >= kSecondNs && std::ranges::any_of(report.timeline.marks, is_within)));
+  };
+  const bool is_overlapped = report.faults_overlapping > 0 || crash_overlapped_ ||
+                             report.harm().lost > 0 ||
+                             std::ranges::any_of(report.account, was_held);
   if (has_ended_ && report.acked == 0)
     report.untested = "no write was acknowledged";
   else if (has_ended_ && report.records_read == 0)

@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "model/check/account_keeper.h"
+#include "model/check/account.h"
 #include "model/check/election_checks.h"
 #include "model/check/group_checks.h"
 #include "model/check/partition_events.h"
+#include "model/harm/timeline.h"
 #include "model/stalls/setup.h"
-#include "model/stalls/timeline.h"
 #include "model/state/client_events.h"
 #include "model/state/disturbance.h"
 #include "model/state/event_bus.h"
@@ -70,12 +70,16 @@ std::string report_text(const CheckReport& report);
 // Returns the report as one JSON object.
 std::string report_json(const CheckReport& report);
 
+class AccountKeeper;
 class ClientCauses;
 class ClusterCauses;
 class ExcuseFinder;
+class Parties;
+class Receipts;
 class ReplicaChecks;
 class SentRecords;
 class StallFinder;
+class Waits;
 
 class CheckSuite final : public sim::EventObserver {
  public:
@@ -137,6 +141,7 @@ class CheckSuite final : public sim::EventObserver {
   bool is_send_under_way() const { return clients().count(SendOutcome::kPending) > 0; }
   // Drops the violations that the deletion of their topic excuses.
   void dismiss_deleted(PropertyResult& result) const;
+  void measure(CheckReport& report) const;
   void note_doubts(CheckReport& report) const;
   // Replaces "node 3" by the node's name, such as "b3".
   void name_nodes(std::string& text) const;
@@ -147,6 +152,10 @@ class CheckSuite final : public sim::EventObserver {
   // Subscribed before the histories, so that checkers see them without the current event.
   OpenTransactions transactions_;
   Reachability reach_{options_.neglect};
+  std::unique_ptr<Parties> parties_;
+  std::unique_ptr<SentRecords> records_;
+  std::unique_ptr<Receipts> receipts_;
+  std::unique_ptr<Waits> waits_;
   std::unique_ptr<ExcuseFinder> excuse_finder_;
   std::unique_ptr<ClusterCauses> causes_;
   std::unique_ptr<ClientCauses> client_causes_;
@@ -154,7 +163,6 @@ class CheckSuite final : public sim::EventObserver {
   std::vector<std::unique_ptr<Checker>> checkers_;
   ElectionChecks* elections_ = nullptr;  // one of checkers_; only in a cluster
   ReplicaChecks* replicas_ = nullptr;    // one of checkers_; only in a cluster
-  std::unique_ptr<SentRecords> records_;
   std::unique_ptr<AccountKeeper> account_;
   std::unique_ptr<LogEvents> logs_;
   std::unique_ptr<PartitionEvents> acked_;

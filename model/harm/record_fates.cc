@@ -141,4 +141,38 @@ std::vector<Fate> fates_of(const SeenLog& log, const RecordKeys& keys) {
   return FateSearch(log, keys).run();
 }
 
+WantedRecords wanted_in(const SeenLog& log, const std::vector<Fate::Kind>& fates) {
+  if (log.is_doomed) return {};
+  ByOffset<const SentRecord*> acked;
+  for (const SentRecord& record : log.records)
+    if (record.offset >= 0 && !record.is_deleted &&
+        log.offsets.at(record.offset).digest == record.digest)
+      acked[record.offset] = &record;
+  WantedRecords wanted;
+  // In a plain log, each deleted offset had a record, even if no client has seen it.
+  const bool is_plain = !log.may_compact && !log.has_transactions;
+  Offset next = 0;
+  const auto add_unseen = [&](Offset end) {
+    for (; is_plain && next < std::min(end, log.start); ++next)
+      wanted.push_back({.offset = next, .is_deleted = true});
+  };
+  log.offsets.for_each([&](Offset offset, const SeenOffset& seen) {
+    if (!seen.has_record) return;
+    add_unseen(offset);
+    next = offset + 1;
+    const SentRecord* const record = acked.at(offset);
+    const Fate::Kind fate = record == nullptr ? Fate::kAbsent : fates[record->number];
+    const bool is_deleted = !seen.is_final && offset < log.start;
+    const bool is_there = seen.is_final || fate == Fate::kUnseen || fate == Fate::kLate ||
+                          (record == nullptr && !log.is_read);
+    if ((!is_there && !is_deleted) || fate == Fate::kLost ||
+        (seen.is_withheld && !seen.is_delivered) ||
+        (record != nullptr && record->transaction == TransactionEnd::kAborted))
+      return;
+    wanted.push_back({offset, seen.digest, record == nullptr ? -1 : record->acked_ns, is_deleted});
+  });
+  add_unseen(log.start);
+  return wanted;
+}
+
 }  // namespace faultline::check

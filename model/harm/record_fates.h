@@ -36,4 +36,16 @@ using RecordKeys = IndexedMap<uint64_t, RecordKey>;  // by digest
 // compacted log, a missing record without a known key counts as removed.
 std::vector<Fate> fates_of(const SeenLog& log, const RecordKeys& keys);
 
+// A record that readers should get: it is neither lost, aborted nor compacted.
+struct WantedRecord {
+  Offset offset = 0;
+  uint64_t digest = 0;
+  int64_t acked_ns = -1;
+  bool is_deleted = false;  // from the head of the log
+};
+using WantedRecords = std::vector<WantedRecord>;  // by ascending offset
+
+// `fates`: by SentRecord::number.
+WantedRecords wanted_in(const SeenLog& log, const std::vector<Fate::Kind>& fates);
+
 }  // namespace faultline::check

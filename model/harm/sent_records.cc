@@ -2,63 +2,107 @@
 #include "model/harm/sent_records.h"
 
 #include <algorithm>
+#include <utility>
+
+#include "model/harm/wait.h"
 
 namespace faultline::check {
 
-namespace {
-
-// Only the last reader can overrule what it has found.
-SeenOffset& note_record(SeenLog& log, Offset offset, uint64_t digest, bool is_final) {
-  SeenOffset& seen = log.offsets[offset];
-  if ((!seen.has_record || seen.digest != digest) && (is_final || !seen.is_final))
-    seen = {.digest = digest, .has_record = true};
-  seen.is_final |= is_final;
-  return seen;
+bool has_failed(const history::ClientStopped& event) {
+  return !event.reason.empty() && event.reason != history::ClientStopped::kTimeIsUp &&
+         event.reason != history::ClientStopped::kAsked;
 }
-
-}  // namespace
 
 SeenLog& SentRecords::log_of(const std::string& topic, int32_t partition) {
   const auto found = logs_.find(PartitionName{topic, partition});
   if (found != logs_.end()) return found->second;
+  const auto number = static_cast<uint32_t>(logs_.size());
   SeenLog& log = logs_[{topic, partition}];
+  log.name = {topic, partition};
+  log.number = number;
   log.may_compact = !uncompacted_.contains(topic);
   log.is_doomed = deleted_.contains(topic);
   return log;
 }
 
+// Only the last reader can overrule what it has found.
+SeenOffset& SentRecords::note_record(SeenLog& log, Offset offset, uint64_t digest, bool is_final) {
+  SeenOffset& seen = log.offsets[offset];
+  if ((!seen.has_record || seen.digest != digest) && (is_final || !seen.is_final)) {
+    if (seen.has_record) step_.replaced = std::min(step_.replaced, offset);
+    seen = {.digest = digest, .has_record = true};
+  }
+  seen.is_final |= is_final;
+  return seen;
+}
+
 // --- writes ---
+
+void SentRecords::on(const Moment& moment, const history::SendDelayed& event) {
+  writers_[key_of(moment)].delay_ns = event.delay_ms * 1'000'000;
+}
 
 void SentRecords::on(const Moment& moment, const history::SendInvoked& event) {
   SeenLog& log = log_of(event.topic, event.partition);
   Writer& writer = writers_[key_of(moment)];
   const RecordRef record{&log, log.records.size()};
-  writer.unacked[event.send_id] = record;
+  writer.pending[event.send_id] = record;
   if (writer.is_in_transaction) writer.transaction.push_back(record);
+  log.has_transactions |= writer.is_in_transaction;
   log.records.push_back(
       {.digest = event.digest,
+       .sent_ns = moment.header.time_ns - std::exchange(writer.delay_ns, 0),
        .number = static_cast<uint32_t>(sends_.size()),
        .client = moment.header.node,
        .acks = event.acks,
        .transaction = writer.is_in_transaction ? TransactionEnd::kUnknown : TransactionEnd::kNone,
        .is_idempotent = event.is_idempotent});
   sends_.push_back(moment.header.id);
+  ++counts_[moment.header.node].sent;
+  step_ = {&log, &log.records.back()};
+}
+
+SentRecords::RecordRef SentRecords::resolve(const Moment& moment, int64_t send_id) {
+  step_ = {};
+  const auto sent = writers_[key_of(moment)].pending.extract(send_id);
+  if (!sent) return {};
+  const auto [log, index] = sent.mapped();
+  step_ = {log, &log->records[index]};
+  return sent.mapped();
 }
 
 void SentRecords::on(const Moment& moment, const history::SendAcked& event) {
-  const auto sent = writers_[key_of(moment)].unacked.extract(event.send_id);
-  if (!sent) return;
-  const auto [log, index] = sent.mapped();
+  const auto [log, index] = resolve(moment, event.send_id);
+  if (log == nullptr) return;
   // Offsets that start again belong to a new topic of the same name.
   if (log->is_doomed && (event.offset == 0 || (event.offset < 0 && log->records.size() == 1))) {
     for (SentRecord& each : log->records) each.is_deleted = each.acked_ns >= 0;
     log->offsets = {};
     log->is_doomed = false;
+    step_.replaced = 0;
   }
   SentRecord& record = log->records[index];
   record.offset = event.offset;
   record.acked_ns = moment.header.time_ns;
+  WriteCounts& counts = counts_[moment.header.node];
+  ++counts.acked;
+  counts.latency.add(record.acked_ns - record.sent_ns);
   if (event.offset >= 0) note_record(*log, event.offset, record.digest, /*is_final=*/false);
+}
+
+void SentRecords::on(const Moment& moment, const history::SendFailed& event) {
+  if (resolve(moment, event.send_id).first != nullptr)
+    ++counts_[moment.header.node].refused[event.error];
+}
+
+void SentRecords::on(const Moment& moment, const history::SendUnknown& event) {
+  resolve(moment, event.send_id);
+}
+
+void SentRecords::on(const Moment& moment, const history::SendRefused& event) {
+  WriteCounts& counts = counts_[moment.header.node];
+  ++counts.sent;
+  ++counts.refused[event.error];
 }
 
 void SentRecords::on(const Moment&, const history::SentAgain& event) {
@@ -71,9 +115,9 @@ void SentRecords::on(const Moment&, const history::RecordKeyed& event) {
 }
 
 void SentRecords::on(const Moment& moment, const history::RecordDerived& event) {
-  const auto group = groups_.find(moment.header.node);
-  if (group == groups_.end()) return;
-  inputs_[event.digest] = {group->second,
+  const auto client = clients_.find(moment.header.node);
+  if (client == clients_.end()) return;
+  inputs_[event.digest] = {client->second.group,
                            {event.topic, event.partition},
                            event.offset,
                            log_of(event.topic, event.partition).offsets.at(event.offset).digest};
@@ -105,29 +149,72 @@ void SentRecords::end_transaction(const Moment& moment, TransactionEnd end) {
     log->records[index].transaction = end;
 }
 
+// --- the end of clients and topics ---
+
+void SentRecords::on(const Moment& moment, const history::IdentityLost&) {
+  counts_[moment.header.node].ended_with = "it was fenced, and lost its transactional.id";
+}
+
+void SentRecords::on(const Moment& moment, const history::ClientStopped& event) {
+  const auto client = clients_.find(moment.header.node);
+  if (client == clients_.end() || client->second.is_program || !has_failed(event)) return;
+  std::string& reason = counts_[moment.header.node].ended_with;
+  if (!reason.starts_with("it was fenced")) reason = event.reason;
+}
+
+void SentRecords::on(const Moment& moment, const ClientDied&) {
+  const int32_t node = moment.header.node;
+  for (auto each = writers_.lower_bound({node, 0});
+       each != writers_.end() && each->first.first == node; ++each)
+    writers_.at(each->first).pending.clear();
+}
+
+void SentRecords::set_doomed(const std::string& topic, bool is_doomed) {
+  if (is_doomed)
+    deleted_.insert(topic);
+  else
+    deleted_.erase(topic);
+  for (auto& [name, log] : logs_)
+    if (name.topic == topic) log.is_doomed = is_doomed;
+}
+
 void SentRecords::on(const Moment&, const history::OperationAsked& event) {
-  if (event.what != history::OperationAsked::kDeleteTopic) return;
-  deleted_.insert(event.topic);
-  for (auto& [name, log] : logs_) log.is_doomed |= name.topic == event.topic;
+  if (event.what == history::OperationAsked::kDeleteTopic) set_doomed(event.topic, true);
+}
+
+// If the topic is unknown, an earlier attempt may have deleted it.
+void SentRecords::on(const Moment&, const history::OperationRejected& event) {
+  const std::string deletion = std::string(history::OperationAsked::kDeleteTopic) + " ";
+  if (event.operation.starts_with(deletion) && !event.error.contains("UNKNOWN_TOPIC"))
+    set_doomed(event.operation.substr(deletion.size()), false);
 }
 
 // --- reads ---
 
 bool SentRecords::is_last_reader(const Moment& moment) const {
-  return !groups_.contains(moment.header.node) && !careful_.contains(key_of(moment));
+  return !clients_.contains(moment.header.node) && !careful_.contains(key_of(moment));
 }
 
 void SentRecords::on(const Moment& moment, const history::ReadsCommitted&) {
   careful_.insert(key_of(moment));
 }
 
-void SentRecords::on(const Moment& moment, const history::Polled& event) {
-  if (event.records.empty()) return;
-  SeenLog& log = log_of(event.topic, event.partition);
+void SentRecords::note_read(const Moment& moment, SeenLog& log,
+                            const std::vector<history::PolledRecord>& records) {
+  step_ = {&log};
   const bool is_last = is_last_reader(moment);
   const bool is_careful = careful_.contains(key_of(moment));
-  for (const history::PolledRecord& each : event.records)
+  for (const history::PolledRecord& each : records)
     note_record(log, each.offset, each.digest, is_last).is_delivered |= is_careful;
+}
+
+void SentRecords::on(const Moment& moment, const history::Polled& event) {
+  if (!event.records.empty())
+    note_read(moment, log_of(event.topic, event.partition), event.records);
+}
+
+void SentRecords::on(const Moment& moment, const history::ShareReceived& event) {
+  note_read(moment, log_of(event.topic, event.partition), event.records);
 }
 
 void SentRecords::on(const Moment& moment, const history::PassedOver& event) {
@@ -162,9 +249,13 @@ void SentRecords::on(const Moment& moment, const history::ReadThrough& event) {
 
 // --- the end ---
 
-RecordCounts SentRecords::count() const {
-  RecordCounts counts{.fates = std::vector<Fate::Kind>(sends_.size()), .clients = {}};
-  for (const int32_t node : fenced_) counts.clients[node].was_fenced = true;
+RecordCounts SentRecords::count(int64_t end_ns) const {
+  RecordCounts counts{.fates = std::vector<Fate::Kind>(sends_.size()),
+                      .clients = {counts_.begin(), counts_.end()}};
+  for (const auto& [key, writer] : writers_)
+    for (const auto& [id, record] : writer.pending)
+      if (end_ns - record.first->records[record.second].sent_ns < kStallMinNs)
+        ++counts.clients[key.first].in_flight;
   std::map<Input, int> results;
   std::set<EventId> stored;  // first sends of which a log has a record
   for (const auto& [name, log] : logs_) {
@@ -193,18 +284,10 @@ RecordCounts SentRecords::count() const {
   return counts;
 }
 
-uint64_t SentRecords::waiting_from(const TopicPartition& partition, Offset offset) const {
-  const auto found = logs_.find(partition);
-  if (found == logs_.end()) return 0;
-  const SeenLog& log = found->second;
-  uint64_t count = 0;
-  log.offsets.for_each([&](Offset at, const SeenOffset& seen) {
-    count += at >= offset && seen.has_record && (seen.is_final || !log.is_read) ? 1 : 0;
-  });
-  const auto aborted = std::ranges::count_if(log.records, [&](const SentRecord& each) {
-    return each.offset >= offset && each.transaction == TransactionEnd::kAborted;
-  });
-  return count - std::min(count, static_cast<uint64_t>(aborted));
+std::vector<WantedRecords> SentRecords::wanted(const std::vector<Fate::Kind>& fates) const {
+  std::vector<WantedRecords> all(logs_.size());
+  for (const auto& [name, log] : logs_) all[log.number] = wanted_in(log, fates);
+  return all;
 }
 
 }  // namespace faultline::check

@@ -9,26 +9,38 @@
 #include <string>
 #include <tuple>
 
+#include "broker/history/clients.h"
 #include "broker/history/compaction.h"
+#include "broker/history/omissions.h"
 #include "broker/history/operations.h"
 #include "broker/history/programs.h"
 #include "broker/history/reads.h"
 #include "broker/history/sends.h"
+#include "broker/history/traffic.h"
 #include "broker/history/transactions.h"
+#include "broker/history/work.h"
+#include "model/harm/client_setup.h"
+#include "model/harm/duration_counts.h"
 #include "model/harm/record_fates.h"
 #include "model/state/moment.h"
+#include "model/state/next_offset.h"
 
 namespace faultline::check {
 
-// What became of the records of one client.
+// What became of the records of one client. ClientAccount describes the fields.
 struct WriteCounts {
+  uint64_t sent = 0;
+  uint64_t acked = 0;
+  std::map<std::string, uint64_t> refused;
+  uint64_t in_flight = 0;
+  DurationCounts latency;
   uint64_t doubled = 0;
-  uint64_t doubled_idempotent = 0;  // of these
+  uint64_t doubled_idempotent = 0;
   uint64_t sent_again = 0;
   std::string sent_again_first;
   uint64_t processed_twice = 0;
   uint64_t aborted_but_read = 0;
-  bool was_fenced = false;
+  std::string ended_with;
 };
 
 struct RecordCounts {
@@ -36,35 +48,57 @@ struct RecordCounts {
   std::map<int32_t, WriteCounts> clients;  // by node
 };
 
+// Returns whether an error has ended a simulated client.
+bool has_failed(const history::ClientStopped& event);
+
 class SentRecords {
  public:
-  // `groups`: that of each client, by node, or ""; the last reader is on another node. Topics that
-  // are not in `uncompacted` may be compacted.
-  SentRecords(std::map<int32_t, std::string> groups, std::set<std::string> uncompacted)
-      : groups_(std::move(groups)), uncompacted_(std::move(uncompacted)) {}
+  // What the latest send, result or poll was about. Later subscribers of that event read it.
+  struct Step {
+    const SeenLog* log = nullptr;        // null: the event concerned no known record
+    const SentRecord* record = nullptr;  // null for polls
+    // The lowest offset at which it showed another record than before. The log was cut there.
+    Offset replaced = INT64_MAX;
+  };
 
+  // The last reader is not among `clients`, which must outlive this object. Topics that are not in
+  // `uncompacted` may be compacted.
+  SentRecords(const ClientSetups& clients, std::set<std::string> uncompacted)
+      : clients_(clients), uncompacted_(std::move(uncompacted)) {}
+
+  void on(const Moment& moment, const history::SendDelayed& event);
   void on(const Moment& moment, const history::SendInvoked& event);
   void on(const Moment& moment, const history::SendAcked& event);
+  void on(const Moment& moment, const history::SendFailed& event);
+  void on(const Moment& moment, const history::SendUnknown& event);
+  void on(const Moment& moment, const history::SendRefused& event);
   void on(const Moment& moment, const history::SentAgain& event);
   void on(const Moment& moment, const history::RecordKeyed& event);
   void on(const Moment& moment, const history::RecordDerived& event);
   void on(const Moment& moment, const history::TransactionBegun& event);
   void on(const Moment& moment, const history::TransactionEnding& event);
   void on(const Moment& moment, const history::TransactionEnded& event);
-  void on(const Moment& moment, const history::IdentityLost&) {
-    fenced_.insert(moment.header.node);
-  }
+  void on(const Moment& moment, const history::IdentityLost&);
+  void on(const Moment& moment, const history::ClientStopped& event);
+  void on(const Moment& moment, const ClientDied&);
   void on(const Moment& moment, const history::OperationAsked& event);
+  void on(const Moment& moment, const history::OperationRejected& event);
   void on(const Moment& moment, const history::ReadsCommitted& event);
   void on(const Moment& moment, const history::Polled& event);
+  void on(const Moment& moment, const history::ShareReceived& event);
   void on(const Moment& moment, const history::PassedOver& event);
   void on(const Moment& moment, const history::ReadBegun& event);
   void on(const Moment& moment, const history::Unreadable& event);
   void on(const Moment& moment, const history::ReadThrough& event);
 
-  RecordCounts count() const;
-  // Returns how many records wait at or after this offset. Aborted ones do not count.
-  uint64_t waiting_from(const TopicPartition& partition, Offset offset) const;
+  const Step& step() const { return step_; }
+  const SeenLog& log(const std::string& topic, int32_t partition) {
+    return log_of(topic, partition);
+  }
+
+  RecordCounts count(int64_t end_ns) const;
+  // Returns the wanted records of each log, by its number.
+  std::vector<WantedRecords> wanted(const std::vector<Fate::Kind>& fates) const;
 
  private:
   using ClientKey = std::pair<int32_t, uint64_t>;  // (node, entity)
@@ -72,7 +106,8 @@ class SentRecords {
   // The group that has read a record, and its partition, offset and digest.
   using Input = std::tuple<std::string, TopicPartition, Offset, uint64_t>;
   struct Writer {
-    std::map<int64_t, RecordRef> unacked;  // by send id
+    std::map<int64_t, RecordRef> pending;  // by send id
+    int64_t delay_ns = 0;                  // of its next record
     bool is_in_transaction = false;
     std::vector<RecordRef> transaction;
   };
@@ -81,15 +116,22 @@ class SentRecords {
     return {moment.header.node, moment.header.entity};
   }
   SeenLog& log_of(const std::string& topic, int32_t partition);
+  // Returns the record that has got its first result, or a null log.
+  RecordRef resolve(const Moment& moment, int64_t send_id);
+  SeenOffset& note_record(SeenLog& log, Offset offset, uint64_t digest, bool is_final);
+  void note_read(const Moment& moment, SeenLog& log,
+                 const std::vector<history::PolledRecord>& records);
+  void set_doomed(const std::string& topic, bool is_doomed);
   bool is_last_reader(const Moment& moment) const;
   void end_transaction(const Moment& moment, TransactionEnd end);
 
-  const std::map<int32_t, std::string> groups_;
+  const ClientSetups& clients_;
   const std::set<std::string> uncompacted_;
   IndexedMap<TopicPartition, SeenLog> logs_;
   IndexedMap<ClientKey, Writer> writers_;
+  IndexedMap<int32_t, WriteCounts> counts_;  // by node
+  Step step_;
   std::set<ClientKey> careful_;  // with read_committed
-  std::set<int32_t> fenced_;
   std::set<std::string> deleted_;
   std::deque<EventId> sends_;  // by SentRecord::number
   RecordKeys keys_;

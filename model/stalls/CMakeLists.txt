@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
+faultline_library(faultline_libraries SRCS libraries.cc HDRS libraries.h DEPS faultline_base)
 faultline_library(
   faultline_stalls
-  SRCS backlogs.cc silences.cc client_causes.cc cluster_causes.cc stall.cc stall_finder.cc timeline.cc
-  HDRS client_causes.h cluster_causes.h setup.h stall.h stall_finder.h timeline.h
-  DEPS faultline_harm faultline_state)
+  SRCS client_causes.cc cluster_causes.cc stall.cc stall_finder.cc
+  HDRS client_causes.h cluster_causes.h setup.h stall.h stall_finder.h
+  DEPS faultline_harm faultline_libraries faultline_state)

@@ -7,25 +7,54 @@
 
 namespace faultline::check {
 
-namespace {
-
-constexpr int64_t kUsualTimeoutNs = 30 * kSecondNs;  // request.timeout.ms, if it is unknown
-
-Cause client_waits(const ClientSetup& client, std::string_view what, std::string_view setting,
-                   int64_t ns) {
-  return {Cause::kClientWaits,
-          fmt::format("{} waited for {}, for {}{}", client.name, what, setting,
-                      ns > 0 ? " (" + length_text(ns) + ")" : ""),
-          setting};
-}
-
-}  // namespace
-
 const ClientCauses::Member& ClientCauses::member(int32_t node) const {
   static const Member kUnknown;
   const auto found = members_.find(node);
   return found == members_.end() ? kUnknown : found->second;
 }
+
+// --- settings ---
+
+void ClientCauses::on(const Moment& moment, const history::ClientNamed& event) {
+  members_[moment.header.node].libraries.insert(library_named(event.library, event.version));
+}
+
+const Library* ClientCauses::library_of(int32_t node) const {
+  const ClientSetup& setup = setup_.clients.at(node);
+  if (!setup.is_program) return &java_library();
+  if (!setup.library.empty()) return check::library_of(setup.library);
+  const std::set<const Library*>& named = member(node).libraries;
+  return named.size() == 1 ? *named.begin() : nullptr;
+}
+
+// The settings of a user's program are unknown, so the defaults of its library stand for them.
+int64_t ClientCauses::value_ns(int32_t node, std::string_view meaning, int64_t known_ns) const {
+  const Library* const library = library_of(node);
+  if (known_ns > 0 || !setup_.clients.at(node).is_program || library == nullptr) return known_ns;
+  const Library::Setting* const setting = library->setting(meaning);
+  return setting == nullptr ? 0 : setting->default_value * 1'000'000;
+}
+
+Cause ClientCauses::with_setting(Cause cause, int32_t node, std::string_view meaning,
+                                 int64_t known_ns) const {
+  const Library* const library = library_of(node);
+  cause.setting = library == nullptr ? std::string_view() : library->name_of(meaning);
+  const int64_t ns = value_ns(node, meaning, known_ns);
+  cause.text +=
+      fmt::format("for {}", cause.setting.empty() ? "a timeout of its library" : cause.setting);
+  if (ns > 0)
+    cause.text += fmt::format(" ({}{})", length_text(ns), known_ns > 0 ? "" : " by default");
+  return cause;
+}
+
+Cause ClientCauses::client_waits(int32_t node, std::string_view what, std::string_view meaning,
+                                 int64_t known_ns) const {
+  return with_setting(
+      {Cause::kClientWaits, fmt::format("{} waited for {}, ", setup_.clients.at(node).name, what)},
+      node, meaning, known_ns);
+}
+
+// --- members ---
 
 void ClientCauses::on(const Moment& moment, const history::ClientStarted&) {
   members_[moment.header.node].is_running = true;
@@ -55,7 +84,10 @@ void ClientCauses::on(const Moment& moment, const history::NodeCrashed&) {
 void ClientCauses::on(const Moment& moment, const history::GroupJoining& event) {
   Member& member = members_[moment.header.node];
   member.group = event.group;
-  member.session_ns = event.session_timeout_ms * 1'000'000;
+  // With the consumer protocol, the brokers set the session, so the traffic does not show it.
+  member.has_epochs = event.session_timeout_ms == 0;
+  member.session_ns =
+      member.has_epochs ? setup_.consumer_session_ns : event.session_timeout_ms * 1'000'000;
   member.is_running = member.is_joining = true;
 }
 
@@ -63,13 +95,15 @@ void ClientCauses::on(const Moment& moment, const history::GroupAssigned& event)
   Member& member = members_[moment.header.node];
   member.group = event.group;
   member.is_joining = member.has_position = false;
-  member.partitions.clear();
-  for (const auto& each : event.partitions) member.partitions.insert(cluster().at(each).number);
+  std::erase_if(member.partitions, [&](const auto& each) { return each.first == event.group; });
+  for (const auto& each : event.partitions)
+    member.partitions.emplace(event.group, cluster().at(each).number);
 }
 
 void ClientCauses::on(const Moment& moment, const history::GroupRevoked& event) {
   Member& member = members_[moment.header.node];
-  for (const auto& each : event.partitions) member.partitions.erase(cluster().at(each).number);
+  for (const auto& each : event.partitions)
+    member.partitions.erase({event.group, cluster().at(each).number});
 }
 
 void ClientCauses::on(const Moment& moment, const history::GroupRefused& event) {
@@ -87,13 +121,14 @@ void ClientCauses::on(const Moment& moment, const history::WorkBegan& event) {
   member.worked = moment.header.id;
 }
 
-// The event does not tell on which node the worker runs.
-void ClientCauses::on(const Moment&, const history::ShareTaken& event) {
-  for (const auto& [node, client] : setup_.clients) {
-    if (client.group != event.group) continue;
-    int64_t& until_ns = members_[node].busy_until_ns;
-    until_ns = std::max(until_ns, now_ns_ + client.record_ns * (event.end - event.start));
-  }
+void ClientCauses::on(const Moment& moment, const history::ShareReceived& event) {
+  const auto setup = setup_.clients.find(moment.header.node);
+  if (setup == setup_.clients.end()) return;
+  Member& member = members_[moment.header.node];
+  // A worker asks each of its brokers before it begins.
+  member.busy_until_ns = std::max(member.busy_until_ns, now_ns_ + kSecondNs) +
+                         setup->second.record_ns * std::ssize(event.records);
+  member.worked = moment.header.id;
 }
 
 void ClientCauses::on(const Moment& moment, const history::ReadsCommitted&) {
@@ -113,6 +148,8 @@ void ClientCauses::deny(const EventHeader& event, int32_t client, std::string te
   denials_[client] = {event.time_ns, {Cause::kDenied, std::move(text), {}, event.id}};
 }
 
+// --- causes ---
+
 Cause ClientCauses::of_writes(const Waiting& waiting) const {
   const int32_t client = waiting.clients.front();
   const ClientSetup& setup = setup_.clients.at(client);
@@ -120,11 +157,13 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
   if (waiting.partition != nullptr)
     if (Cause cause = causes_.of_partition(*waiting.partition, client, waiting.needs_copies))
       return cause;
-  if (const std::string& id = member(client).transactional_id; !id.empty())
+  const std::string& id = member(client).transactional_id;
+  if (!id.empty())
     if (Cause cause = causes_.of_coordinator(kTransactionsTopic, id, client)) return cause;
   if (waiting.partition != nullptr && now_ns_ - waiting.since_ns <= setup.linger_ns)
-    return client_waits(setup, "a fuller batch", "linger.ms", setup.linger_ns);
+    return client_waits(client, "a fuller batch", "linger.ms", setup.linger_ns);
   Cause cause = of_connections(waiting, client);
+  if (!cause && !id.empty()) cause = of_silent_coordinator(waiting, kTransactionsTopic, id, client);
   if (cause || !waiting.needs_copies) return cause;
   const history::PartitionDecided& decided = waiting.partition->decided;
   for (const SeenFault& each : reach_.faults())
@@ -151,11 +190,17 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
 
 Cause ClientCauses::of_reads(const Waiting& waiting) const {
   const auto runs = [&](int32_t node) { return member(node).is_running && !causes_.is_away(node); };
-  const auto owner = std::ranges::find_if(waiting.clients, [&](int32_t node) {
-    return runs(node) && (member(node).group.empty()
-                              ? !setup_.clients.at(node).is_member
-                              : member(node).partitions.contains(waiting.partition->number));
+  const auto owns = [&](int32_t node) {
+    const ClientSetup& setup = setup_.clients.at(node);
+    const bool is_member = setup.is_opaque() ? !waiting.group.empty() : setup.is_member;
+    return runs(node) && (!is_member || member(node).partitions.contains(
+                                            {waiting.group, waiting.partition->number}));
+  };
+  // The workers of a queue share its partitions. A busy one says most about its wait.
+  auto owner = std::ranges::find_if(waiting.clients, [&](int32_t node) {
+    return owns(node) && now_ns_ <= member(node).busy_until_ns;
   });
+  if (owner == waiting.clients.end()) owner = std::ranges::find_if(waiting.clients, owns);
   const auto reader =
       owner != waiting.clients.end() ? owner : std::ranges::find_if(waiting.clients, runs);
   if (reader == waiting.clients.end())
@@ -167,7 +212,7 @@ Cause ClientCauses::of_reads(const Waiting& waiting) const {
   if (Cause cause = causes_.of_partition(*waiting.partition, *reader, waiting.needs_copies))
     return cause;
   if (reader != owner || !member(*reader).has_position)
-    if (Cause cause = of_commits(waiting)) return cause;
+    if (Cause cause = of_coordinator(waiting)) return cause;
   if (Cause cause = of_late_polls(waiting.clients)) return cause;
   if (Cause cause = reader == owner ? of_reader(waiting, *reader) : of_group(waiting, *reader))
     return cause;
@@ -175,16 +220,38 @@ Cause ClientCauses::of_reads(const Waiting& waiting) const {
 }
 
 Cause ClientCauses::of_commits(const Waiting& waiting) const {
+  if (Cause cause = of_coordinator(waiting)) return cause;
+  if (Cause cause = of_late_polls(waiting.clients)) return cause;
+  const auto runs = std::ranges::find_if(waiting.clients, [&](int32_t node) {
+    return member(node).is_running && !causes_.is_away(node);
+  });
+  if (runs == waiting.clients.end()) return of_group(waiting, waiting.clients.front());
+  const std::string& group = waiting.group.empty() ? setup_.clients.at(*runs).group : waiting.group;
+  if (Cause cause = of_silent_coordinator(waiting, kOffsetsTopic, group, *runs)) return cause;
+  return of_group(waiting, *runs);
+}
+
+// A former coordinator has failed without closing its connections.
+Cause ClientCauses::of_silent_coordinator(const Waiting& waiting, std::string_view topic,
+                                          const std::string& key, int32_t client) const {
+  const PartitionState* const place = causes_.place_of(topic, key);
+  if (place == nullptr) return {};
+  // Heartbeats use the connection before a commit is due.
+  return of_connections({waiting.clients, waiting.group, place, waiting.since_ns, true, 0, true},
+                        client);
+}
+
+Cause ClientCauses::of_coordinator(const Waiting& waiting) const {
   for (const int32_t node : waiting.clients) {
     const std::string& group =
-        member(node).group.empty() ? setup_.clients.at(node).group : member(node).group;
+        waiting.group.empty() ? setup_.clients.at(node).group : waiting.group;
     if (!member(node).is_running || group.empty()) continue;
     if (Cause cause = causes_.of_coordinator(kOffsetsTopic, group, node)) return cause;
     const auto denial = denials_.find(node);
     if (denial != denials_.end() && now_ns_ <= denial->second.first + bounds().service.ns())
       return denial->second.second;
   }
-  return of_late_polls(waiting.clients);
+  return {};
 }
 
 Cause ClientCauses::of_late_polls(const std::vector<int32_t>& clients) const {
@@ -206,24 +273,28 @@ Cause ClientCauses::of_late_polls(const std::vector<int32_t>& clients) const {
 
 // No running member has the partition.
 Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
-  const bool is_rebalancing = std::ranges::any_of(waiting.clients, [&](int32_t node) {
-    return member(node).is_joining && !setup_.clients.at(node).has_epochs;
-  });
+  const auto has_epochs = [&](int32_t node) {
+    return setup_.clients.at(node).has_epochs || member(node).has_epochs;
+  };
+  const bool is_rebalancing = std::ranges::any_of(
+      waiting.clients, [&](int32_t node) { return member(node).is_joining && !has_epochs(node); });
   for (const int32_t node : waiting.clients) {
     const Member& each = member(node);
     const bool is_silent = each.is_running && (causes_.is_away(node) || causes_.of_brokers(node));
     if (!is_silent && now_ns_ > each.missed_ns) continue;
     const ClientSetup& setup = setup_.clients.at(node);
-    const std::string_view setting =
-        setup.has_epochs ? "group.consumer.session.timeout.ms" : "session.timeout.ms";
-    return {is_rebalancing ? Cause::kRebalance : Cause::kDeadMember,
-            fmt::format("{} {}, and {} for {} ({})", setup.name,
-                        is_silent ? causes_.absence({node}) : "had ended without leaving",
-                        is_rebalancing ? "the rebalance waited" : "kept its partitions", setting,
-                        length_text(each.session_ns)),
-            setting,
-            each.ended,
-            {node}};
+    Cause cause{is_rebalancing ? Cause::kRebalance : Cause::kDeadMember,
+                fmt::format("{} {}, and {} ", setup.name,
+                            is_silent ? causes_.absence({node}) : "had ended without leaving",
+                            is_rebalancing ? "the rebalance waited" : "kept its partitions"),
+                {},
+                each.ended,
+                {node}};
+    if (!has_epochs(node))
+      return with_setting(std::move(cause), node, "session.timeout.ms", each.session_ns);
+    cause.setting = "group.consumer.session.timeout.ms";
+    cause.text += fmt::format("for {} ({})", cause.setting, length_text(each.session_ns));
+    return cause;
   }
   for (const int32_t node : waiting.clients)
     if (now_ns_ <= member(node).busy_until_ns)
@@ -234,16 +305,19 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
               member(node).worked,
               {node}};
   if (Cause cause = of_connections(waiting, reader)) return cause;
+  if (Cause cause = of_silent_coordinator(waiting, kOffsetsTopic, waiting.group, reader))
+    return cause;
   if (std::ranges::any_of(waiting.clients, [&](int32_t node) { return member(node).is_joining; }))
     return {Cause::kRebalance, "the group was rebalancing"};
+  if (waiting.partition == nullptr) return {};
   const ClientSetup& setup = setup_.clients.at(reader);
   const auto created_ns = [](const PartitionState& each) {
     return each.epochs.empty() ? 0 : each.epochs.begin()->second.since_ns;
   };
   const int64_t added_ns = created_ns(*waiting.partition);
   if (added_ns > created_ns(cluster().at(waiting.partition->name.topic, 0)) + kSecondNs &&
-      now_ns_ <= added_ns + setup.metadata_age_ns)
-    return client_waits(setup, "news of the added partition", "metadata.max.age.ms",
+      now_ns_ <= added_ns + value_ns(reader, "metadata.max.age.ms", setup.metadata_age_ns))
+    return client_waits(reader, "news of the added partition", "metadata.max.age.ms",
                         setup.metadata_age_ns);
   return {};
 }
@@ -270,7 +344,7 @@ Cause ClientCauses::of_reader(const Waiting& waiting, int32_t reader) const {
             member(reader).worked,
             {reader}};
   if (now_ns_ - waiting.since_ns <= setup.fetch_wait_ns)
-    return client_waits(setup, "fetch.min.bytes", "fetch.max.wait.ms", setup.fetch_wait_ns);
+    return client_waits(reader, "fetch.min.bytes", "fetch.max.wait.ms", setup.fetch_wait_ns);
   // A processor reads again only when its transaction has ended.
   const std::string& id = member(reader).transactional_id;
   return id.empty() ? Cause{} : causes_.of_coordinator(kTransactionsTopic, id, reader);
@@ -299,7 +373,10 @@ Cause ClientCauses::of_connections(const Waiting& waiting, int32_t client) const
 Cause ClientCauses::of_fault(const SeenFault& fault, const Waiting& waiting, int32_t client) const {
   if (waiting.partition == nullptr) return {};
   const ClientSetup& setup = setup_.clients.at(client);
-  const int64_t timeout_ns = setup.is_program ? kUsualTimeoutNs : setup.request_timeout_ns;
+  // An unknown library is assumed to be as patient as the most patient of the known ones.
+  const int64_t known_ns = value_ns(client, "request.timeout.ms", setup.request_timeout_ns);
+  const int64_t timeout_ns = known_ns > 0 ? known_ns : 60 * kSecondNs;
+  const int64_t backoff_ns = value_ns(client, "reconnect.backoff.max.ms", setup.backoff_ns);
   for (const auto& [node, term] : waiting.partition->terms) {
     const bool is_link = fault.is_between(client, node);
     // A replaced leader that is cut off from its followers takes writes, and never acks them.
@@ -324,12 +401,11 @@ Cause ClientCauses::of_fault(const SeenFault& fault, const Waiting& waiting, int
     const bool has_resumed = fault.what == "pause" && node == waiting.partition->decided.leader &&
                              !fault.lasts() && now_ns_ > fault.healed_ns + bounds().service.ns();
     if (is_silent && !has_resumed && now_ns_ <= asked_ns + timeout_ns + bounds().service.ns())
-      return client_waits(setup, "a response that " + causes_.names({node}) + " could not send",
+      return client_waits(client, "a response that " + causes_.names({node}) + " could not send",
                           "request.timeout.ms", setup.request_timeout_ns);
     if (!fault.lasts() && fault.healed_ns >= waiting.since_ns &&
-        now_ns_ <= fault.healed_ns + setup.backoff_ns * 6 / 5)  // with jitter
-
-      return client_waits(setup, "its next attempt to connect", "reconnect.backoff.max.ms",
+        now_ns_ <= fault.healed_ns + backoff_ns * (setup.is_program ? 15 : 12) / 10)  // with jitter
+      return client_waits(client, "its next attempt to connect", "reconnect.backoff.max.ms",
                           setup.backoff_ns);
   }
   return {};

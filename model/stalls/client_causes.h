@@ -9,6 +9,7 @@
 
 #include "broker/base/indexed_map.h"
 #include "model/stalls/cluster_causes.h"
+#include "model/stalls/libraries.h"
 #include "model/state/open_transactions.h"
 
 namespace faultline::check {
@@ -18,6 +19,7 @@ class ClientCauses : public ClusterReader {
   // A wait of one producer, or of the consumers that share their work.
   struct Waiting {
     const std::vector<int32_t>& clients;
+    const std::string& group;         // empty: a producer, or a consumer that reads alone
     const PartitionState* partition;  // null: for metadata, or for a coordinator
     int64_t since_ns;
     bool needs_copies;
@@ -38,7 +40,8 @@ class ClientCauses : public ClusterReader {
   void on(const Moment& moment, const history::GroupRevoked& event);
   void on(const Moment& moment, const history::GroupRefused& event);
   void on(const Moment& moment, const history::WorkBegan& event);
-  void on(const Moment& moment, const history::ShareTaken& event);
+  void on(const Moment& moment, const history::ShareReceived& event);
+  void on(const Moment& moment, const history::ClientNamed& event);
   void on(const Moment& moment, const history::ReadsCommitted& event);
   void on(const Moment& moment, const history::IdentityWanted& event);
   void on(const Moment& moment, const history::FetchSent& event);
@@ -56,9 +59,11 @@ class ClientCauses : public ClusterReader {
     std::string transactional_id;
     bool is_running = false;
     bool is_joining = false;
+    bool has_epochs = false;    // group.protocol=consumer
     bool has_position = false;  // it has fetched since its last assignment
     bool reads_committed = false;
-    std::set<uint32_t> partitions;  // by number
+    std::set<std::pair<std::string, uint32_t>> partitions;  // by group and number
+    std::set<const Library*> libraries;                     // of a program; null: an unknown one
     int64_t session_ns = 0;
     int64_t missed_ns = 0;  // until when its coordinator may wait for its last process
     EventId ended = 0;      // the end of that process
@@ -69,6 +74,17 @@ class ClientCauses : public ClusterReader {
   };
 
   const Member& member(int32_t node) const;
+  // Returns null if the library of a program is unknown, or if it has several.
+  const Library* library_of(int32_t node) const;
+  // Returns the client's value of a setting that has this name in Java's client, or 0.
+  int64_t value_ns(int32_t node, std::string_view meaning, int64_t known_ns) const;
+  // Returns a cause whose text ends with that setting, if the client's library has it.
+  Cause with_setting(Cause cause, int32_t node, std::string_view meaning, int64_t known_ns) const;
+  Cause client_waits(int32_t node, std::string_view what, std::string_view meaning,
+                     int64_t known_ns) const;
+  Cause of_coordinator(const Waiting& waiting) const;
+  Cause of_silent_coordinator(const Waiting& waiting, std::string_view topic,
+                              const std::string& key, int32_t client) const;
   Cause of_group(const Waiting& waiting, int32_t reader) const;
   Cause of_late_polls(const std::vector<int32_t>& clients) const;
   Cause of_reader(const Waiting& waiting, int32_t reader) const;

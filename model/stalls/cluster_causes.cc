@@ -217,15 +217,22 @@ Cause ClusterCauses::of_failover(const PartitionState& partition,
           setting, cluster().node(missing.front()).since, missing};
 }
 
+const PartitionState* ClusterCauses::place_of(std::string_view topic,
+                                              const std::string& key) const {
+  const int32_t partitions = topic_of(topic).partitions;
+  if (partitions == 0 || key.empty()) return nullptr;
+  return &cluster().at(std::string(topic), setup_.place_of(key, partitions));
+}
+
 Cause ClusterCauses::of_coordinator(std::string_view topic, const std::string& key,
                                     int32_t client) const {
   const TopicSetup setup = topic_of(topic);
-  if (setup.partitions == 0) return {};
+  const PartitionState* const place = place_of(topic, key);
+  if (place == nullptr) return {};
   const std::string_view copies = topic == kOffsetsTopic
                                       ? "offsets.topic.replication.factor"
                                       : "transaction.state.log.replication.factor";
-  const PartitionState& partition =
-      cluster().at(std::string(topic), setup_.place_of(key, setup.partitions));
+  const PartitionState& partition = *place;
   Cause cause = of_partition(partition, client, /*needs_copies=*/true);
   if (!cause && partition.changed_ns < 0) {
     cause = of_quorum();

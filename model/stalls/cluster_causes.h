@@ -25,6 +25,8 @@ class ClusterCauses : public ClusterReader {
   Cause of_partition(const PartitionState& partition, int32_t client, bool needs_copies) const;
   // `key` is a group or a transactional.id, and `topic` the internal topic that stores it.
   Cause of_coordinator(std::string_view topic, const std::string& key, int32_t client) const;
+  // Returns that partition of the internal topic, or null if the key is empty or it is unknown.
+  const PartitionState* place_of(std::string_view topic, const std::string& key) const;
   // Returns a cause if the client cannot reach any broker.
   Cause of_brokers(int32_t client) const;
   // Returns a cause if no majority of the controllers works and is connected.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stall: a time in which clients waited for writes, reads or commits and got none, or got them
-// late, with its causes.
+// Stall: long waits (model/harm/wait.h) of one or several parties, with their causes.
 #pragma once
 
 #include <map>
@@ -11,33 +10,11 @@
 
 #include "broker/base/ids.h"
 #include "broker/env/probe.h"
+#include "model/harm/wait.h"
 
 namespace faultline::check {
 
-inline constexpr int64_t kSecondNs = 1'000'000'000;
-inline constexpr int64_t kStallMinNs = 8 * kSecondNs;  // a group takes six seconds to start
-
-enum class Activity : uint8_t { kWrites, kReads, kCommits };
 std::string_view to_string(Activity activity);
-
-// A wait of any length, measured like a stall.
-struct Silence {
-  int64_t from_ns = 0;
-  int64_t length_ns = 0;
-
-  void raise_to(const Silence& other) {
-    if (other.length_ns > length_ns) *this = other;
-  }
-};
-struct PartitionSilence {
-  int32_t partition = -1;
-  Silence silence;
-};
-// The longest waits of a client.
-struct Silences {
-  Silence longest;  // for anything at all, or in a backlog
-  std::map<std::string, PartitionSilence> by_topic;
-};
 
 struct Cause {
   // docs/outages.md has the proof of each.

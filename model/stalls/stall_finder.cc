@@ -2,15 +2,23 @@
 #include "model/stalls/stall_finder.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include <fmt/format.h>
+
+#include "broker/history/share_reasons.h"
 
 namespace faultline::check {
 
 namespace {
 
 constexpr int64_t kLookEveryNs = kSecondNs / 2;
+
+bool is_of_cluster(const Cause& cause) {
+  constexpr Cause::Kind kOfCluster[] = {Cause::kUnreachable, Cause::kNoQuorum,
+                                        Cause::kNoLeader,    Cause::kTooFewInSync,
+                                        Cause::kFailover,    Cause::kNoCoordinator};
+  return std::ranges::count(kOfCluster, cause.kind) > 0;
+}
 
 // Keeps the most frequent wording of each kind of cause, and only the kinds that matter.
 std::vector<Cause> main_causes(const std::vector<Cause>& all) {
@@ -28,157 +36,27 @@ std::vector<Cause> main_causes(const std::vector<Cause>& all) {
   std::ranges::sort(causes, std::greater(),
                     [](const Cause& each) { return std::pair(each.length_ns, each.kind); });
   while (causes.size() > 1 && causes.back().length_ns < kStallMinNs) causes.pop_back();
-  if (causes.empty()) causes.emplace_back();
   return causes;
 }
 
 }  // namespace
 
-StallFinder::StallFinder(const EventBus& bus, const Setup& setup, ClientCauses& causes)
-    : bus_(bus), setup_(setup), causes_(causes) {
-  for (const auto& [node, client] : setup.clients) {
-    Party* const own = &(parties_[client.name] = {client.name, {node}});
-    by_node_[node] = {own, own};
-    for (const std::string& topic : client.topics) readers_[topic].insert(node);
-    for (const TopicPartition& id : client.partitions) readers_["=" + id.to_string()].insert(node);
-    if (client.group.empty() || !client.partitions.empty()) continue;
-    Party& group = parties_["group " + client.group];
-    group.name = "group " + client.group;
-    group.clients.push_back(node);
-    by_node_[node][1] = &group;
-  }
-}
-
-// --- waits ---
-
-StallFinder::Party* StallFinder::party_of(int32_t node, Activity activity) {
-  const auto found = by_node_.find(node);
-  return found == by_node_.end() ? nullptr : found->second[activity == Activity::kWrites ? 0 : 1];
-}
-
-StallFinder::Line& StallFinder::line_of(Party& party, Activity activity,
-                                        const PartitionState* partition) {
-  std::vector<Line*>& known = partition == nullptr ? party.other_lines : logs_[*partition].lines;
-  for (Line* const each : known)
-    if (each->party == &party && each->activity == activity) return *each;
-  lines_.push_back(
-      {&party, partition, activity, partition == nullptr || activity == Activity::kReads});
-  lines_.back().number = lines_.size() - 1;
-  party.lines.push_back(&lines_.back());
-  return *known.emplace_back(&lines_.back());
-}
-
-// Returns null if the event is not of a client of the scenario.
-StallFinder::Line* StallFinder::line_of(const Moment& moment, Activity activity,
-                                        const PartitionState* partition) {
-  Party* const party = party_of(moment.header.node, activity);
-  return party == nullptr ? nullptr : &line_of(*party, activity, partition);
-}
-
-void StallFinder::begin(Line* line, int64_t after_ns) {
-  if (line == nullptr || line->since_ns >= 0) return;
-  line->since_ns = line->sign_ns = now_ns_ + after_ns;
-  if (!std::exchange(line->is_listed, true)) waiting_.push_back(line->number);
-}
-
-void StallFinder::end(Line* line, bool is_served) {
-  if (line == nullptr || line->since_ns < 0) return;
-  note_silence(*line, is_served);
-  const size_t before = stalls_.size();
-  keep(*line, is_served, stalls_);
-  if (stalls_.size() > before && line->backlog.age_ns > 0)
-    line->backlog.stalled_ns = std::max(line->backlog.stalled_ns, stalls_.back().length_ns);
-  line->since_ns = -1;
-  if (!line->stall.causes.empty() || line->stall.refused_ns != INT64_MAX) line->stall = {};
-}
-
-void StallFinder::keep(const Line& line, bool is_served, std::vector<Stall>& stalls) const {
-  const bool is_write = line.activity == Activity::kWrites;
-  const bool is_certain = is_served || (!line.needs_proof && (!is_write || !line.sent_ns.empty()));
-  const int64_t to_ns = is_certain ? now_ns_ : line.sign_ns;
-  const std::array least_ns{setup_.write_stall_ns, setup_.read_stall_ns, kStallMinNs};
-  if (to_ns - line.since_ns < least_ns[static_cast<size_t>(line.activity)]) return;
-  if (line.needs_proof && line.stall.causes.empty()) return;
-  stalls.push_back(stall_of(line, line.stall, line.since_ns, to_ns));
-  stalls.back().is_endless = !is_served && now_ns_ - to_ns < kStallMinNs;
-}
-
-Stall StallFinder::stall_of(const Line& line, Stall stall, int64_t from_ns, int64_t to_ns) const {
-  stall.activity = line.activity;
-  stall.from_ns = from_ns;
-  stall.length_ns = to_ns - from_ns;
-  stall.clients = {line.party->name};
-  for (const int32_t node : line.party->clients) stall.members.insert(setup_.clients.at(node).name);
-  if (line.partition != nullptr) stall.partitions = {line.partition->name};
-  stall.outlasts_faults = from_ns < healed_ns_ && healed_ns_ <= to_ns;
-  stall.causes = main_causes(stall.causes);
-  return stall;
-}
-
-void StallFinder::note_progress(Activity activity) {
-  const auto index = static_cast<size_t>(activity);
-  if (now_ns_ - progress_ns_[index] >= kStallMinNs / 2)
-    gaps_[index].emplace_back(progress_ns_[index], now_ns_);
-  progress_ns_[index] = now_ns_;
-}
-
-std::vector<Stall> StallFinder::stalls() const {
-  std::vector<Stall> stalls = stalls_;
-  for (const Line& line : lines_) {
-    if (line.since_ns >= 0) keep(line, /*is_served=*/false, stalls);
-    keep_backlog(line, stalls);
-  }
-  stalls = merge_stalls(std::move(stalls));
-  for (Stall& stall : stalls) {
-    const auto cover = [&](int64_t from_ns, int64_t to_ns) {
-      stall.total_ns = std::max(stall.total_ns,
-                                std::min(to_ns, stall.to_ns()) - std::max(from_ns, stall.from_ns));
-    };
-    const auto index = static_cast<size_t>(stall.activity);
-    for (const auto& [from_ns, to_ns] : gaps_[index]) cover(from_ns, to_ns);
-    cover(progress_ns_[index], now_ns_);
-  }
-  return stalls;
-}
-
-std::string StallFinder::wait_since(int64_t time_ns) const {
-  for (const size_t number : waiting_) {
-    const Line& line = lines_[number];
-    if (line.since_ns < 0 || line.since_ns >= time_ns || line.party->has_failed) continue;
-    if (line.partition != nullptr && deleted_.contains(line.partition->name.topic)) continue;
-    // A reader without a start position sends no fetch, so no broker can serve it.
-    const auto lacks_start = [](const Cause& each) { return each.setting == "auto.offset.reset"; };
-    if (line.position == 0 && std::ranges::any_of(line.stall.causes, lacks_start)) continue;
-    const bool is_certain =
-        !line.needs_proof && (line.activity != Activity::kWrites || !line.sent_ns.empty());
-    if (!is_certain && line.sign_ns + kSecondNs < now_ns_) continue;
-    std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
-    if (line.partition != nullptr) text += " in " + line.partition->name.to_string();
-    return text;
-  }
-  return {};
-}
-
-// --- causes ---
+// --- the present ---
 
 void StallFinder::on(const Moment& moment, const TimePassed&) {
   now_ns_ = moment.header.time_ns;
   if (now_ns_ < looked_ns_ + kLookEveryNs) return;
   const int64_t before_ns = std::exchange(looked_ns_, now_ns_);
-  int64_t lag = 0;
-  std::vector<std::pair<Line*, Cause>> waits;
+  std::vector<std::pair<const Line*, Cause>> waits;
   // Batches share requests and the buffer, and a processor reads on only when it has written.
   std::map<int32_t, Cause> blocked;  // by client
-  std::erase_if(waiting_, [&](size_t number) {
-    lines_[number].is_listed = lines_[number].since_ns >= 0;
-    return !lines_[number].is_listed;
-  });
-  std::ranges::sort(waiting_);
-  for (const size_t number : waiting_) {
-    Line& line = lines_[number];
-    if (line.activity == Activity::kReads) lag += logs_[*line.partition].end - line.position;
-    note_age(line);
-    if (now_ns_ - line.since_ns < kLookEveryNs) continue;
+  for (const size_t number : waits_.waiting()) {
+    const Line& line = waits_.lines()[number];
+    if (line.since_ns < 0) continue;
+    if (now_ns_ - line.since_ns < kLookEveryNs) {
+      if (waits_.age_of(line) >= kLookEveryNs) note(line, cause_of(line), before_ns);
+      continue;
+    }
     const Cause& cause = waits.emplace_back(&line, cause_of(line)).second;
     if (cause && line.activity == Activity::kWrites)
       blocked.try_emplace(line.party->clients.front(), cause);
@@ -187,23 +65,34 @@ void StallFinder::on(const Moment& moment, const TimePassed&) {
     for (const int32_t client : line->party->clients)
       if (!cause && blocked.contains(client)) cause = blocked[client];
     publish(moment, *line, cause, now_ns_ - before_ns);
-    blame(*line, std::move(cause),
-          now_ns_ - (line->stall.causes.empty() ? line->since_ns : before_ns));
+    note(*line, std::move(cause), before_ns);
   }
-  Timeline::Step& step = timeline_.at(now_ns_);
-  step.lag = std::max(step.lag, lag);
+  // That a program has waited may show only when its library sends again.
+  for (const size_t number : waits_.watched()) {
+    const Line& line = waits_.lines()[number];
+    if (line.since_ns >= 0 || now_ns_ - line.served_ns < kLookEveryNs) continue;
+    Cause cause = cause_of(line);
+    if (!cause && blocked.contains(line.party->clients.front()))
+      cause = blocked[line.party->clients.front()];
+    note(line, std::move(cause), before_ns);
+  }
 }
 
 Cause StallFinder::cause_of(const Line& line) {
-  if (line.partition != nullptr && deleted_.contains(line.partition->name.topic) &&
-      line.partition->decided.topic.empty())
-    return {Cause::kDenied, line.partition->name.topic + " had been deleted"};
-  ClientCauses::Waiting waiting{line.party->clients, line.partition,
-                                line.since_ns,       line.needs_copies,
-                                line.position,       line.activity == Activity::kWrites};
+  const PartitionState* const partition =
+      line.log == nullptr ? nullptr : &cluster().at(line.log->name);
+  if (partition != nullptr && line.log->is_doomed && partition->decided.topic.empty())
+    return {Cause::kDenied, partition->name.topic + " had been deleted"};
+  ClientCauses::Waiting waiting{line.party->clients,
+                                line.party->group,
+                                partition,
+                                line.since_ns >= 0 ? line.since_ns : line.served_ns,
+                                line.needs_copies,
+                                line.position,
+                                line.activity == Activity::kWrites};
   if (line.activity == Activity::kWrites) return causes_.of_writes(waiting);
   if (line.activity == Activity::kCommits) return causes_.of_commits(waiting);
-  waiting.needs_copies = line.position >= logs_[*line.partition].watermark;
+  waiting.needs_copies = line.position >= watermarks_[*partition];
   return causes_.of_reads(waiting);
 }
 
@@ -217,129 +106,139 @@ void StallFinder::publish(const Moment& moment, const Line& line, const Cause& c
       cause.kind == Cause::kReplacedLeader ||
       (!cause.setting.empty() && std::ranges::count(kOfClients, cause.kind) > 0);
   const std::vector<int32_t>& clients = line.party->clients;
-  constexpr Cause::Kind kOfCluster[] = {Cause::kUnreachable, Cause::kNoQuorum,
-                                        Cause::kNoLeader,    Cause::kTooFewInSync,
-                                        Cause::kFailover,    Cause::kNoCoordinator};
-  if (tail_ns_ >= 0 && std::ranges::count(kOfCluster, cause.kind) > 0)
+  if (tail_ns_ >= 0 && is_of_cluster(cause))
     bus_.publish(moment, Recovering{clients, cause.text,
                                     now_ns_ <= std::max(tail_ns_, causes_.unnoticed_until()) +
                                                    bounds().recovery.ns()});
-  if (line.partition == nullptr || (!is_busy && !is_bounded)) return;
-  bus_.publish(moment, HeldBack{clients, setup_.clients.at(clients.front()).group, *line.partition,
-                                line.activity == Activity::kWrites, is_busy ? length_ns : 0});
+  if (line.log == nullptr || (!is_busy && !is_bounded)) return;
+  const std::string& own_group = setup_.clients.at(clients.front()).group;
+  bus_.publish(moment, HeldBack{clients, own_group.empty() ? line.party->group : own_group,
+                                cluster().at(line.log->name), line.activity == Activity::kWrites,
+                                is_busy ? length_ns : 0});
 }
 
-void StallFinder::blame(Line& line, Cause cause, int64_t length_ns) {
-  std::vector<Cause>& causes = line.stall.causes;
-  // A producer whose records have all failed may have no more to send.
-  const bool is_idle =
-      line.activity == Activity::kWrites && line.partition != nullptr && line.sent_ns.empty();
-  if (cause) {
-    line.sign_ns = now_ns_;
-  } else if (line.needs_proof || is_idle) {
-    if (!causes.empty() && now_ns_ - line.sign_ns <= kStallMinNs) return;
-    const int64_t waited_ns = line.unproved_ns + now_ns_ - line.since_ns;
-    end(&line, /*is_served=*/false);
-    if (!is_idle) begin(&line);
-    if (line.activity == Activity::kReads) line.unproved_ns = waited_ns;
+// A cause explains only the time by which an age grows: a backlog drains after its cause has ended.
+void StallFinder::note(const Line& line, Cause cause, int64_t before_ns) {
+  Past& past = pasts_[line.number];
+  const bool is_new = std::exchange(past.looked_ns, now_ns_) != before_ns;
+  const int64_t age_ns = waits_.age_of(line);
+  const int64_t grown_ns = std::max<int64_t>(0, age_ns - (is_new ? 0 : past.age_ns));
+  past.age_ns = is_new || line.backlog.age_ns == 0 ? age_ns : std::max(past.age_ns, age_ns);
+  if (!cause) return;
+  std::vector<Span>& spans = past.spans;
+  if (!spans.empty() && spans.back().to_ns == before_ns && spans.back().cause.text == cause.text) {
+    spans.back().to_ns = now_ns_;
+    spans.back().grown_ns += grown_ns;
     return;
   }
-  add_cause(std::move(cause), length_ns, causes);
+  const int64_t from_ns = is_new && line.since_ns >= 0 ? line.since_ns : before_ns;
+  spans.push_back({std::min(from_ns, before_ns), now_ns_, grown_ns, std::move(cause)});
 }
 
-void StallFinder::add_cause(Cause cause, int64_t length_ns, std::vector<Cause>& causes) {
-  auto known = std::ranges::find(causes, cause.text, &Cause::text);
-  if (known == causes.end()) known = causes.insert(known, std::move(cause));
-  known->length_ns += length_ns;
-}
-
-// --- clients ---
-
-void StallFinder::want(Party& party, int32_t node) const {
-  if (party.wanting.empty()) party.wanted_ns = now_ns_;
-  party.wanting.insert(node);
-}
-
-void StallFinder::on(const Moment& moment, const history::ClientStarted&) {
-  Party* const party = party_of(moment.header.node, Activity::kReads);
-  if (party == nullptr) return;
-  want(*party, moment.header.node);
-  party->has_failed = false;
-  if (!setup_.clients.at(moment.header.node).writes.empty())
-    return begin(line_of(moment, Activity::kWrites));
-  for (Line* const line : party->lines)
-    if (line->activity == Activity::kReads) advance(*line, 0);
-}
-
-void StallFinder::on(const Moment& moment, const history::ClientStopped& event) {
-  Party* const party = party_of(moment.header.node, Activity::kReads);
-  if (party == nullptr) return;
-  on(moment, history::NodeCrashed{});
-  const ClientSetup& client = setup_.clients.at(moment.header.node);
-  if (has_failed(event) && !client.is_program && client.writes.empty()) {  // its records still wait
-    on(moment, history::ClientStarted{});
-    party->has_failed = party->wanting.size() == 1;
-    if (party->has_failed) return;
+std::string StallFinder::wait_since(int64_t time_ns) const {
+  for (const size_t number : waits_.waiting()) {
+    const Line& line = waits_.lines()[number];
+    if (line.since_ns < 0 || line.since_ns >= time_ns || waits_.has_failed(*line.party)) continue;
+    if (line.log != nullptr && line.log->is_doomed) continue;
+    // A reader without a start position sends no fetch, so no broker can serve it.
+    if (line.activity == Activity::kReads && line.position == 0 &&
+        setup_.clients.at(line.party->clients.front()).needs_commit)
+      continue;
+    if (!line.is_sure() && line.sign_ns + kSecondNs < now_ns_) continue;
+    std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
+    if (line.log != nullptr) text += " in " + line.log->name.to_string();
+    return text;
   }
-  party->wanting.erase(moment.header.node);
-  if (!party->wanting.empty()) return;
-  for (Line* const line : party->lines) end(line, /*is_served=*/false);
+  return {};
 }
 
-void StallFinder::on(const Moment& moment, const history::NodeCrashed&) {
-  const Party* const party = party_of(moment.header.node, Activity::kWrites);
-  if (party == nullptr) return;
-  for (Line* const line : party->lines) {
-    if (line->activity != Activity::kWrites) continue;
-    note_age(*line);
-    end(line, /*is_served=*/false);
-    line->sent_ns.clear();
+// --- the end ---
+
+std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
+  std::vector<Cause> causes;
+  int64_t left_ns = wait.length_ns;
+  const bool is_backlog = wait.backlog_ns >= 0;
+  const int64_t from_ns = is_backlog ? wait.backlog_ns : wait.from_ns;
+  if (const auto past = pasts_.find(wait.line); past != pasts_.end())
+    for (const Span& span : past->second.spans) {
+      int64_t length_ns = std::min(span.to_ns, wait.to_ns()) - std::max(span.from_ns, from_ns);
+      if (length_ns <= 0) continue;
+      // The next look would have come after the end of the wait.
+      if (const int64_t rest_ns = wait.to_ns() - span.to_ns; rest_ns > 0 && rest_ns < kLookEveryNs)
+        length_ns += rest_ns;
+      length_ns = std::min({length_ns, left_ns, is_backlog ? span.grown_ns : length_ns});
+      auto known = std::ranges::find(causes, span.cause.text, &Cause::text);
+      if (known == causes.end()) known = causes.insert(known, span.cause);
+      known->length_ns += length_ns;
+      left_ns -= length_ns;
+    }
+  if (left_ns > 0 || causes.empty()) causes.push_back({.length_ns = left_ns});
+  return main_causes(causes);
+}
+
+std::vector<Stall> StallFinder::explain(const std::vector<Wait>& waits) const {
+  std::vector<Stall> stalls;
+  for (const Wait& wait : waits) {
+    const Line& line = waits_.lines()[wait.line];
+    Stall& stall = stalls.emplace_back(
+        Stall{.activity = line.activity,
+              .from_ns = wait.from_ns,
+              .length_ns = wait.length_ns,
+              .clients = {line.party->name},
+              .outlasts_faults = wait.from_ns < healed_ns_ && healed_ns_ <= wait.to_ns(),
+              .is_endless = wait.is_endless,
+              .refused = wait.refusals.refused,
+              .in_doubt = wait.refusals.in_doubt,
+              .refused_ns = wait.refusals.first_ns,
+              .causes = causes_of(wait),
+              .is_backlog = wait.backlog_ns >= 0});
+    for (const int32_t node : line.party->clients)
+      stall.members.insert(setup_.clients.at(node).name);
+    if (line.log != nullptr) stall.partitions = {line.log->name};
   }
+  stalls = merge_stalls(std::move(stalls));
+  for (Stall& stall : stalls)
+    stall.total_ns = waits_.total_ns(stall.activity, stall.from_ns, stall.to_ns());
+  return stalls;
 }
 
-// --- writes ---
-
-void StallFinder::on(const Moment& moment, const RecordSent& event) {
-  Line* const line = line_of(moment, Activity::kWrites, &cluster().at(event.send.request));
-  if (line == nullptr) return;
-  end(&line_of(*line->party, Activity::kWrites, nullptr));
-  begin(line);
-  line->sent_ns.insert(line->sent_ns.end(), now_ns_);
-  line->needs_copies = event.send.request.acks == -1;
+// While a partition is unavailable, a library sends nothing to it. If no measured wait covers that
+// time, the program has either had nothing to write, or its records have expired.
+std::map<std::string, int64_t> StallFinder::unseen_ns(const WaitCounts& counts) const {
+  std::map<std::string, int64_t> unseen_ns;
+  for (const auto& [number, past] : pasts_) {
+    const Line& line = waits_.lines()[number];
+    if (!line.is_inferred || line.activity != Activity::kWrites || line.log == nullptr) continue;
+    std::vector<Silence> outages;
+    for (const Span& span : past.spans) {
+      if (!is_of_cluster(span.cause)) continue;
+      if (outages.empty() || outages.back().from_ns + outages.back().length_ns < span.from_ns)
+        outages.push_back({span.from_ns, 0});
+      outages.back().length_ns = span.to_ns - outages.back().from_ns;
+    }
+    const auto seen = counts.seen_writes.find(number);
+    for (const auto& [from_ns, length_ns] : outages) {
+      int64_t left_ns = length_ns;
+      if (seen != counts.seen_writes.end())
+        for (const Silence& wait : seen->second)
+          left_ns -=
+              std::max<int64_t>(0, std::min(from_ns + length_ns, wait.from_ns + wait.length_ns) -
+                                       std::max(from_ns, wait.from_ns));
+      int64_t& longest_ns = unseen_ns[line.party->name];
+      if (line.has_expired ||
+          left_ns > 2 * kSecondNs + std::min(2 * line.pace.gap_max_ns, kStallMinNs))
+        longest_ns = std::max(longest_ns, length_ns);
+    }
+    if (line.has_expired)
+      unseen_ns[line.party->name] = std::max(unseen_ns[line.party->name], line.longest.length_ns);
+  }
+  return unseen_ns;
 }
 
-void StallFinder::on(const Moment& moment, const SendResolved& event) {
-  const Send& send = event.send;
-  Line* const line = line_of(moment, Activity::kWrites, &cluster().at(send.request));
-  if (line == nullptr) return;
-  note_age(*line);
-  if (const auto sent = line->sent_ns.find(send.invoked.header.time_ns);
-      sent != line->sent_ns.end())
-    line->sent_ns.erase(sent);
-  if (send.outcome != SendOutcome::kAcked)
-    return refuse(
-        moment, *line, send.error,
-        send.outcome == SendOutcome::kFailed ? line->stall.refused : line->stall.in_doubt);
-  end(line);
-  if (!line->sent_ns.empty()) begin(line);
-  note_progress(Activity::kWrites);
-  Timeline::Step& step = timeline_.at(now_ns_);
-  ++step.acked;
-  step.latency_ns = std::max(step.latency_ns, now_ns_ - send.invoked.header.time_ns);
-}
+// --- evidence ---
 
-void StallFinder::on(const Moment& moment, const history::SendRefused& event) {
-  if (Line* const line = line_of(moment, Activity::kWrites))
-    refuse(moment, *line, event.error, line->stall.refused);
-}
-
-void StallFinder::refuse(const Moment& moment, Line& line, std::string_view error,
-                         uint64_t& count) {
-  begin(&line);
-  ++count;
-  line.sign_ns = now_ns_;
-  line.stall.refused_ns = std::min(line.stall.refused_ns, now_ns_);
-  // Other errors, such as timeouts, are only the result of a cause.
+// Other errors, such as timeouts, are only the result of a cause.
+void StallFinder::reject(const Moment& moment, std::string_view error) {
   for (const char* word : {"AUTH", "TOO_LARGE", "INVALID_", "FENCED", "UNKNOWN_TOPIC"})
     if (error.contains(word))
       causes_.deny(
@@ -348,194 +247,57 @@ void StallFinder::refuse(const Moment& moment, Line& line, std::string_view erro
                       error == "MESSAGE_TOO_LARGE" ? ", larger than max.message.bytes" : ""));
 }
 
-void StallFinder::on(const Moment& moment, const history::IdentityWanted&) {
-  begin(line_of(moment, Activity::kWrites));
-}
-void StallFinder::on(const Moment& moment, const history::IdentityGiven&) {
-  end(line_of(moment, Activity::kWrites));
-}
-void StallFinder::on(const Moment& moment, const history::TransactionEnding&) {
-  begin(line_of(moment, Activity::kWrites));
-}
-void StallFinder::on(const Moment& moment, const history::TransactionEnded&) {
-  end(line_of(moment, Activity::kWrites));
-}
-
-// --- reads ---
-
 void StallFinder::on(const Moment& moment, const history::BrokerAcked& event) {
   const PartitionState& partition = cluster().at(event);
-  if (partition.is_replaced(moment.header.node)) return;
-  Offset& watermark = logs_[partition].watermark;
-  if (event.acks == -1) watermark = std::max(watermark, next_offset(event.last_offset));
-  grow(partition, next_offset(event.last_offset));
+  if (event.acks != -1 || partition.is_replaced(moment.header.node)) return;
+  watermarks_[partition] = std::max(watermarks_[partition], next_offset(event.last_offset));
 }
 
 void StallFinder::on(const Moment& moment, const history::WatermarkMoved& event) {
   const PartitionState& partition = cluster().at(event);
-  if (partition.leader().node == moment.header.node) logs_[partition].watermark = event.offset;
+  if (partition.leader().node == moment.header.node) watermarks_[partition] = event.offset;
 }
 
-void StallFinder::grow(const PartitionState& partition, Offset end) {
-  Log& log = logs_[partition];
-  if (end <= log.end || deleted_.contains(partition.name.topic)) return;
-  log.end = end;
-  log.ends.emplace_back(end, now_ns_);
-  if (!std::exchange(log.has_readers, true))
-    for (const std::string& name : {partition.name.topic, "=" + partition.name.to_string()})
-      if (readers_.contains(name))
-        for (const int32_t node : readers_[name])
-          line_of(*party_of(node, Activity::kReads), Activity::kReads, &partition).needs_proof =
-              false;
-  for (Line* const line : log.lines)
-    if (line->activity == Activity::kReads) advance(*line, 0);
+void StallFinder::on(const Moment&, const history::ShareBegan& event) {
+  locks_ns_[event.group] = event.lock_ms * 1'000'000;
 }
 
-// Only a record that is new to the party ends its wait.
-void StallFinder::advance(Line& line, Offset position) {
-  if (position > line.position) {
-    note_age(line);
-    line.position = position;
-    end(&line);
-  }
-  if (line.position < logs_[*line.partition].end && !line.party->wanting.empty()) begin(&line);
-}
-
-void StallFinder::on(const Moment&, const TailRemoved& event) {
-  Log& log = logs_[cluster().at(event.log.name())];
-  log.end = std::min(log.end, event.removed.from);
-  while (log.ends.size() > 1 && log.ends[log.ends.size() - 2].first >= log.end) log.ends.pop_back();
-  if (!log.ends.empty()) log.ends.back().first = log.end;
-  for (Line* const line : log.lines) {
-    if (line->activity != Activity::kReads || line->position < log.end) continue;
-    line->position = log.end;
-    const std::pair served(line->served_ns, line->party->served_ns);
-    end(line);
-    std::tie(line->served_ns, line->party->served_ns) = served;  // it has received nothing
-  }
-}
-
-// Readers of a later topic of that name are not followed.
-void StallFinder::on(const Moment&, const history::OperationAsked& event) {
-  if (event.what != history::OperationAsked::kDeleteTopic) return;
-  deleted_.insert(event.topic);
-  for (const PartitionState& partition : cluster().partitions_of(event.topic)) {
-    logs_[partition].end = 0;
-    logs_[partition].ends.clear();
-    for (Line* const line : logs_[partition].lines)
-      if (line->sent_ns.empty()) end(line);
-  }
-}
-
-// The group and the topics of a user's program are known only now.
-void StallFinder::on(const Moment& moment, const history::GroupAssigned& event) {
-  const int32_t node = moment.header.node;
-  if (!by_node_.contains(node)) return;
-  Party& group = parties_["group " + event.group];
-  group.name = "group " + event.group;
-  if (std::ranges::count(group.clients, node) == 0) group.clients.push_back(node);
-  Party* const before = std::exchange(by_node_[node][1], &group);
-  if (before != &group) before->wanting.erase(node);
-  want(group, node);
-  for (const auto& each : event.partitions)
-    line_of(group, Activity::kReads, &cluster().at(each)).needs_proof =
-        setup_.clients.at(node).is_program;
-}
-
-void StallFinder::on(const Moment& moment, const history::FetchSent& event) {
-  Party* const party = party_of(moment.header.node, Activity::kReads);
-  if (party == nullptr) return;
-  const PartitionState& partition = cluster().at(event);
-  if (setup_.clients.at(moment.header.node).is_program) {
-    want(*party, moment.header.node);
-    line_of(*party, Activity::kReads, &partition);
-  }
-  read(moment, partition, std::min(event.offset, logs_[partition].end));
-}
-
-void StallFinder::on(const Moment& moment, const history::Polled& event) {
-  const auto client = setup_.clients.find(moment.header.node);
-  if (event.records.empty() || client == setup_.clients.end()) return;
-  const Offset end = next_offset(event.records.back().offset);
-  grow(cluster().at(event), end);  // with acks=0, or before the ack
-  if (client->second.record_ns == 0) read(moment, cluster().at(event), end);
-}
-
-void StallFinder::on(const Moment& moment, const history::PassedOver& event) {
-  const auto client = setup_.clients.find(moment.header.node);
-  if (client != setup_.clients.end() && client->second.record_ns == 0)
-    read(moment, cluster().at(event), event.end_offset);
-}
-
-void StallFinder::on(const Moment& moment, const history::WorkBegan& event) {
-  for (const auto& each : event.ends) read(moment, cluster().at(each), each.offset);
-}
-
-void StallFinder::read(const Moment& moment, const PartitionState& partition, Offset end) {
-  Party* const party = party_of(moment.header.node, Activity::kReads);
-  for (Line* const line : logs_[partition].lines) {
-    if (line->party != party || line->activity != Activity::kReads || end <= line->position)
-      continue;
-    advance(*line, end);
-    note_progress(Activity::kReads);
-    // Without a coordinator, a client does not even send the commit that is due.
-    const int64_t interval_ns = setup_.clients.at(moment.header.node).commit_interval_ns;
-    if (interval_ns == 0 && !party->has_committed) return;
-    begin(&line_of(*party, Activity::kCommits, nullptr), interval_ns);
-  }
-}
-
-void StallFinder::on(const Moment& moment, const history::ShareBegan& event) {
-  on(moment, history::ShareTaken{event.group, event.topic, event.partition, 0, event.start, {}, 0});
-}
-
-void StallFinder::on(const Moment&, const history::ShareTaken& event) {
-  const auto party = parties_.find("group " + event.group);
-  if (party == parties_.end()) return;
-  Line& line = line_of(party->second, Activity::kReads, &cluster().at(event));
-  line.needs_proof = false;
-  if (event.end > line.position) note_progress(Activity::kReads);
-  advance(line, event.end);
-}
-
-// A group does not wait for records that were deleted before their first delivery.
 void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
-  if (event.member.empty())
-    on(moment, history::ShareTaken{event.group, event.topic, event.partition, 0, event.end, {}, 0});
+  if (event.reason != history::kShareTimeout) return;
+  const int64_t lock_ns = locks_ns_[event.group];
+  for (const Line& line : waits_.lines()) {
+    if (!line.is_queue || line.party->group != event.group ||
+        line.log->name != TopicPartition{event.topic, event.partition})
+      continue;
+    constexpr std::string_view kSetting = "group.share.record.lock.duration.ms";
+    std::vector<Span>& spans = pasts_[line.number].spans;
+    if (!spans.empty() && spans.back().cause.setting == kSetting && spans.back().to_ns == now_ns_)
+      return;
+    spans.push_back({now_ns_ - lock_ns,
+                     now_ns_,
+                     lock_ns,
+                     {Cause::kDeadMember,
+                      fmt::format("a worker did not finish its records, and kept them for {} ({})",
+                                  kSetting, length_text(lock_ns)),
+                      kSetting, moment.header.id}});
+  }
 }
-
-// --- commits ---
-
-void StallFinder::on(const Moment& moment, const history::CommitSent&) {
-  Line* const line = line_of(moment, Activity::kCommits);
-  if (line == nullptr) return;
-  line->party->has_committed = true;
-  begin(line);
-}
-
-void StallFinder::on(const Moment& moment, const history::CommitAnswered& event) {
-  if (!event.error.empty()) return;
-  end(line_of(moment, Activity::kCommits));
-  note_progress(Activity::kCommits);
-}
-
-// --- faults ---
 
 void StallFinder::on(const Moment& moment, const history::FaultInjected& event) {
-  timeline_.marks.push_back(
+  marks_.push_back(
       {now_ns_, moment.header.id, cluster().node(moment.header.node).name, event.what});
 }
 
 void StallFinder::on(const Moment& moment, const history::FaultHealed& event) {
-  timeline_.marks.push_back(
+  marks_.push_back(
       {now_ns_, moment.header.id, cluster().node(moment.header.node).name, event.what, true});
   fault_ended_ns_ = now_ns_;
 }
 
 void StallFinder::on(const Moment&, const history::TailStarted&) {
   tail_ns_ = now_ns_;
-  const auto ended = std::ranges::count_if(timeline_.marks, &Timeline::Mark::is_end);
-  if (fault_ended_ns_ == now_ns_ || 2 * ended < std::ssize(timeline_.marks)) healed_ns_ = now_ns_;
+  const auto ended = std::ranges::count_if(marks_, &Timeline::Mark::is_end);
+  if (fault_ended_ns_ == now_ns_ || 2 * ended < std::ssize(marks_)) healed_ns_ = now_ns_;
 }
 
 }  // namespace faultline::check

@@ -24,6 +24,7 @@
 #include "broker/history/snapshots.h"
 #include "broker/history/states.h"
 #include "broker/history/streams.h"
+#include "broker/history/traffic.h"
 #include "broker/history/transactions.h"
 #include "broker/history/work.h"
 #include "model/state/claim.h"
@@ -70,10 +71,8 @@ using RecordedEvents = EventTypes<
     history::BrokerDecided, history::ReplicasDecided, history::GroupDecided, history::OffsetsLoaded,
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
     history::TopicReadBack, history::WorkBegan, history::ClosingBegan, history::EpisodeBegan,
-    history::EpisodeEnded>;
-
-// Published before each recorded event. Its time is that of the event.
-struct TimePassed {};
+    history::EpisodeEnded, history::ShareReceived, history::ShareWorked, history::ClientNamed,
+    history::SendDelayed, history::SendRetried, history::ReadFrom>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>
@@ -120,12 +119,6 @@ struct PartitionDeleted {
 };
 
 // --- clients ---
-
-// Returns whether an error has ended a simulated client.
-inline bool has_failed(const history::ClientStopped& event) {
-  return !event.reason.empty() && event.reason != history::ClientStopped::kTimeIsUp &&
-         event.reason != history::ClientStopped::kAsked;
-}
 
 struct RecordSent {
   const PartitionHistory& log;
@@ -207,6 +200,6 @@ using DerivedEvents = EventTypes<
     InPartition<history::PassedOver>, InPartition<history::Unreadable>, TailRemoved, RecordsLost,
     PartitionDeleted, RecordSent, SendResolved, RecordClaimed, RecordAcked, RecordRead,
     ByReader<history::FetchSent>, ByReader<history::ReadThrough>, ByReader<history::OffsetFound>,
-    ReaderPolled, ClockWentWrong, EndProposed, HistoriesClosed, HeldBack, Recovering>;
+    ReaderPolled, ClockWentWrong, EndProposed, HistoriesClosed, HeldBack, Recovering, ClientDied>;
 
 }  // namespace faultline::check

@@ -14,4 +14,10 @@ struct Moment {
   uint64_t place = 0;  // from 1
 };
 
+// Published before each recorded event. Its time is that of the event.
+struct TimePassed {};
+
+// The process of a client has ended without stopping, for whatever reason.
+struct ClientDied {};
+
 }  // namespace faultline::check

@@ -18,6 +18,7 @@
 #include "broker/history/records.h"
 #include "model/state/cluster_state.h"
 #include "model/state/moment.h"
+#include "model/state/next_offset.h"
 #include "model/state/sequence.h"
 #include "model/state/subject.h"
 
@@ -25,9 +26,6 @@ namespace faultline::check {
 
 constexpr Offset kNoOffset = INT64_MAX;
 constexpr Offset kStepMax = 1'000'000;  // limits the memory that absurd offsets in events can cost
-
-// The offset after this one.
-constexpr Offset next_offset(Offset offset) { return offset == INT64_MAX ? offset : offset + 1; }
 
 // One offset in one incarnation.
 struct Slot {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The harm of a run or a campaign in words. Its size is printed whether or not a cause is known.
+#include <algorithm>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -74,6 +76,8 @@ void add_causes(const Headline& headline, const ClientAccount& client,
     add("the program or its library sent the same key and value again", client.sent_again);
   } else if (headline.count == &Harm::never_processed) {
     add("the reader skipped them: see `faultline why --symptom skipped`", client.skipped);
+    add("the queue gave them up after group.share.delivery.count.limit deliveries",
+        client.given_up);
     if (const check::Stall* const stall = last_stall_of(client, report))
       add(fmt::format("the reads were still behind at the end: {}", title_of(stall->cause().kind)),
           rest);
@@ -94,9 +98,10 @@ OutcomeLines harm_lines(const check::CheckReport& report) {
     std::map<std::string, uint64_t> causes;
     for (const ClientAccount& client : report.account) {
       if (client.harm().*headline.count == 0) continue;
-      const bool is_of_group = headline.count == &Harm::never_processed && client.left_unread > 0 &&
-                               !client.group.empty();
-      clients.push_back(is_of_group ? "group " + client.group : client.name);
+      const bool is_of_group = headline.count == &Harm::never_processed &&
+                               client.left_unread + client.given_up > 0 && !client.group.empty();
+      const std::string name = is_of_group ? "group " + client.group : client.name;
+      if (std::ranges::count(clients, name) == 0) clients.push_back(name);
       add_causes(headline, client, report, causes);
     }
     std::vector<std::string> parts;

@@ -4,7 +4,7 @@ faultline_library(
   SRCS application_program.cc cluster_decisions.cc durable_folder.cc effect_names.cc effect_watcher.cc folder_disk.cc folder_faults.cc guest_broker.cc log_watcher.cc metadata_watcher.cc response_watcher.cc segment_reader.cc sparse_copy.cc
         wire_commits.cc folders.cc wire_group.cc guest_host.cc wire_reads.cc wire_sends.cc wire_transactions.cc wire_names.cc wire_tap.cc
   HDRS application_program.h broker_software.h cluster_decisions.h durable_folder.h effect_names.h effect_watcher.h folder_disk.h folder_faults.h guest_broker.h log_watcher.h metadata_watcher.h response_watcher.h segment_reader.h sparse_copy.h
-        wire_commits.h folders.h wire_group.h guest_host.h record_digest.h wire_reads.h wire_sends.h wire_transactions.h wire_names.h wire_tap.h
+        wire_commits.h folders.h wire_group.h guest_host.h wire_reads.h wire_sends.h wire_transactions.h wire_names.h wire_tap.h
   SRCS broker_disks.cc broker_output.cc share_deliveries.cc share_watcher.cc
   HDRS broker_disks.h broker_output.h share_deliveries.h share_watcher.h
   DEPS faultline_client faultline_guest faultline_log faultline_metadata faultline_quorum faultline_runtime faultline_scenarios faultline_wire)

@@ -29,6 +29,7 @@ class ApplicationObserver final : public guest::GuestObserver {
         client_(client),
         life_(life),
         signals_(signals),
+        names_(&env.probe),
         transactions_(env.probe, names_),
         sends_(env.probe, env.clock, names_, life.sent, client.delivery_timeout),
         groups_(env.probe, names_),
@@ -38,7 +39,7 @@ class ApplicationObserver final : public guest::GuestObserver {
         tap_({&names_, &effects_, &transactions_, &sends_, &groups_, &commits_, &reads_}) {}
 
   void sent(const guest::Connection& connection, std::string_view bytes) override {
-    tap_.sent(connection.number, bytes);
+    tap_.sent(connection.number, bytes, effects_.broker_at(connection));
     effects_.sent(connection, bytes);
   }
   void received(const guest::Connection& connection, std::string_view bytes) override {

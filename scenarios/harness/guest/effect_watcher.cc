@@ -30,6 +30,11 @@ std::string EffectWatcher::name_of(const guest::Connection& connection,
   return std::ranges::count(brokers_, host) > 0 ? std::string() : effect_name(bytes, host);
 }
 
+int32_t EffectWatcher::broker_at(const guest::Connection& connection) const {
+  const auto found = std::ranges::find(brokers_, addresses_.host_at(connection.peer_host));
+  return found == brokers_.end() ? -1 : static_cast<int32_t>(found - brokers_.begin()) + 1;
+}
+
 void EffectWatcher::will_send(const guest::Connection& connection, std::string_view bytes) {
   if (const std::string name = name_of(connection, bytes); !name.empty())
     return pass(name, /*is_after=*/false);

@@ -18,6 +18,8 @@ class EffectWatcher final : public WireListener {
   EffectWatcher(ProgramPlaces& places, const guest::Options& options, size_t brokers,
                 const WireNames& names);
 
+  // Returns the node at the other end, or -1 if that is no broker or controller.
+  int32_t broker_at(const guest::Connection& connection) const;
   void will_send(const guest::Connection& connection, std::string_view bytes);
   void sent(const guest::Connection& connection, std::string_view bytes);
   void received(const guest::Connection& connection);

@@ -199,6 +199,8 @@ std::string GuestHost::why_no_brokers(const std::string& software) const {
   return found ? std::string() : found.error().detail;
 }
 
+std::string GuestHost::why_no_library(ClientLibrary) const { return {}; }
+
 std::unique_ptr<RunningApplications> GuestHost::begin(const Scenario& scenario,
                                                       RunSignals& signals) const {
   return std::make_unique<RunningGuests>(scenario, signals, find_);

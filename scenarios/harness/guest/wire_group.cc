@@ -58,6 +58,8 @@ void WireGroup::on_answer(const Exchange& exchange, const Slice& body) {
   if (exchange.api == ApiKey::kSyncGroup) on_synced(exchange, body);
   if (exchange.api == ApiKey::kHeartbeat) on_heartbeat(exchange, body);
   if (exchange.api == ApiKey::kConsumerGroupHeartbeat) on_epoch(exchange, body);
+  if (exchange.api == ApiKey::kMetadata)
+    for (auto& [consumer, member] : members_) assign_by_ids(member);
 }
 
 void WireGroup::on_end() {
@@ -183,6 +185,7 @@ void WireGroup::on_epoch_asked(const Exchange& exchange, const Slice& body) {
   if (request->member_epoch != 0) return;
   revoke(consumer, member, {}, "lost");
   member.generation = -1;
+  member.unnamed.reset();
   emit(probe_, consumer, history::GroupEntering{.group = member.group, .member = member.id});
   emit(probe_, consumer, history::GroupJoining{.group = member.group, .member = member.id});
 }
@@ -200,10 +203,22 @@ void WireGroup::on_epoch(const Exchange& exchange, const Slice& body) {
              .group = member.group, .member = member.id, .generation = answer->member_epoch});
   member.generation = answer->member_epoch;
   if (!answer->assignment) return;
-  std::vector<TopicPartition> partitions;
+  member.unnamed = {exchange, {}};
   for (const auto& topic : answer->assignment->topic_partitions)
     for (const int32_t partition : topic.partitions)
-      partitions.push_back({names_.topic({}, topic.topic_id), partition});
+      member.unnamed->second.emplace_back(topic.topic_id, partition);
+  assign_by_ids(member);
+}
+
+// A library applies an assignment only when metadata has given it the names of the topics.
+void WireGroup::assign_by_ids(Member& member) {
+  if (!member.unnamed || !member.is_in) return;
+  std::vector<TopicPartition> partitions;
+  for (const auto& [id, partition] : member.unnamed->second) {
+    partitions.push_back({names_.topic({}, id), partition});
+    if (partitions.back().topic.empty()) return;
+  }
+  const Exchange exchange = std::exchange(member.unnamed, std::nullopt)->first;
   assign(exchange, member, std::move(partitions));
 }
 

@@ -33,6 +33,8 @@ class WireGroup final : public WireListener {
     std::vector<TopicPartition> assigned;
     bool has_left = true;
     bool is_in = false;  // as far as the member knows
+    // An assignment by topic ids whose names are not all known yet, with the request that got it.
+    std::optional<std::pair<Exchange, std::vector<std::pair<Uuid, int32_t>>>> unnamed;
   };
 
   // --- the classic protocol ---
@@ -47,6 +49,7 @@ class WireGroup final : public WireListener {
   uint64_t joiner_of(const Exchange& exchange);
   Member& member_of(const Exchange& exchange);
   void assign(const Exchange& exchange, Member& member, std::vector<TopicPartition> partitions);
+  void assign_by_ids(Member& member);
   // Revokes all partitions except those in `kept`.
   void revoke(uint64_t consumer, Member& member, const std::vector<TopicPartition>& kept,
               std::string_view reason);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/guest/wire_names.h"
 
+#include "broker/wire/messages/api_versions.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/heartbeat.h"
 #include "broker/wire/messages/join_group.h"
@@ -25,6 +26,15 @@ void WireNames::note_speaker(const Exchange& exchange, const Slice& body) {
 
 void WireNames::on_request(const Exchange& exchange, const Slice& body) {
   using wire::ApiKey;
+  // A library may ask again with an older version of the request, which has no names.
+  if (exchange.api == ApiKey::kApiVersions) {
+    const auto request = exchange.read<wire::ApiVersionsRequest>(body);
+    if (request && !request->client_software_name.empty())
+      clients_[exchange.client_id] = {exchange.client_id, request->client_software_name,
+                                      request->client_software_version};
+  } else {
+    number_of(exchange.client_id);
+  }
   if (exchange.api == ApiKey::kJoinGroup) note_speaker<wire::JoinGroupRequest>(exchange, body);
   if (exchange.api == ApiKey::kSyncGroup) note_speaker<wire::SyncGroupRequest>(exchange, body);
   if (exchange.api == ApiKey::kHeartbeat) note_speaker<wire::HeartbeatRequest>(exchange, body);
@@ -86,7 +96,18 @@ std::optional<uint64_t> WireNames::consumer_of(const std::string& group,
 }
 
 uint64_t WireNames::number_of(const std::string& client_id, const std::string& more) {
-  return numbers_.try_emplace({client_id, more}, numbers_.size() + 1).first->second;
+  const auto [known, is_new] = numbers_.try_emplace({client_id, more}, numbers_.size() + 1);
+  if (is_new && probe_ != nullptr)
+    emit(*probe_, known->second,
+         clients_.try_emplace(client_id, history::ClientNamed{client_id, {}, {}}).first->second);
+  return known->second;
+}
+
+const check::Library* WireNames::library_of(const std::string& client_id) const {
+  const auto named = clients_.find(client_id);
+  return named == clients_.end()
+             ? nullptr
+             : check::library_named(named->second.library, named->second.version);
 }
 
 }  // namespace faultline::scenarios

@@ -11,12 +11,17 @@
 #include <utility>
 
 #include "broker/base/ids.h"
+#include "broker/history/traffic.h"
+#include "model/stalls/libraries.h"
 #include "scenarios/harness/guest/wire_tap.h"
 
 namespace faultline::scenarios {
 
 class WireNames final : public WireListener {
  public:
+  // `probe`: where the clients of a program are named; null for the traffic of a broker.
+  explicit WireNames(Probe* probe = nullptr) : probe_(probe) {}
+
   void on_request(const Exchange& exchange, const Slice& body) override;
   void on_answer(const Exchange& exchange, const Slice& body) override;
   void on_end() override;
@@ -27,6 +32,8 @@ class WireNames final : public WireListener {
   // Returns the number that events use for a producer or consumer. `more` distinguishes clients
   // with the same client id.
   uint64_t number_of(const std::string& client_id, const std::string& more = {});
+  // Returns the library of a client, or null if it is unknown.
+  const check::Library* library_of(const std::string& client_id) const;
   // Returns the consumer that uses this connection, otherwise the first one with its client id.
   uint64_t consumer_on(const Exchange& exchange);
   // Assigns a new number to the consumer on this connection, because another one with the same
@@ -48,7 +55,9 @@ class WireNames final : public WireListener {
   template <class Request>
   void note_speaker(const Exchange& exchange, const Slice& body);
 
-  std::map<std::string, std::string> topics_;  // by id
+  Probe* const probe_;
+  std::map<std::string, history::ClientNamed> clients_;  // by client id
+  std::map<std::string, std::string> topics_;            // by id
   std::map<std::pair<std::string, std::string>, uint64_t> numbers_;
   // By group and member; "" is the latest member.
   std::map<std::pair<std::string, std::string>, uint64_t> members_;

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "broker/client/aborted_data.h"
+#include "broker/client/record_identity.h"
 #include "broker/history/reads.h"
 #include "broker/history/transactions.h"
 #include "broker/wire/record.h"
 #include "broker/wire/record_batch.h"
-#include "scenarios/harness/guest/record_digest.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -79,8 +79,11 @@ void WireReads::on_answer(const Exchange& exchange, const Slice& body) {
       const TopicPartition partition{names_.topic(topic.topic, topic.topic_id),
                                      each.partition_index};
       const auto wanted = asked.parts.find(partition);
-      if (wanted != asked.parts.end() && each.error_code == wire::KafkaError::kNone)
-        note_records(asked.consumer, partition, wanted->second, each);
+      if (wanted == asked.parts.end() || each.error_code != wire::KafkaError::kNone) continue;
+      if (std::exchange(brokers_[{asked.consumer, partition}], exchange.node) != exchange.node)
+        emit(probe_, asked.consumer,
+             history::ReadFrom{partition.topic, partition.partition, exchange.node});
+      note_records(asked.consumer, partition, wanted->second, each);
     }
   if (answer->session_id != 0) sessions_[answer->session_id] = std::move(request.mapped().parts);
 }
@@ -110,8 +113,8 @@ void WireReads::note_records(uint64_t consumer, const TopicPartition& partition,
       wire::RecordIterator each(plain->view(), batch->record_count());
       while (const auto record = each.next())
         if (record->offset_in(*batch) >= wanted.offset)
-          polled.records.push_back(
-              {record->offset_in(*batch), digest_of_record(*record), record->timestamp_in(*batch)});
+          polled.records.push_back({record->offset_in(*batch), client::digest_on_wire(*record),
+                                    record->timestamp_in(*batch)});
     }
     next = std::max(next, batch->next_offset());
     at += batch->size();

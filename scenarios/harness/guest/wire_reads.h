@@ -47,6 +47,7 @@ class WireReads final : public WireListener {
   std::map<int32_t, WantedParts> sessions_;
   // The next position of each reader, and its latest request.
   std::map<std::pair<uint64_t, TopicPartition>, Wanted> next_;
+  std::map<std::pair<uint64_t, TopicPartition>, int32_t> brokers_;  // that answered last
   std::set<uint64_t> reads_committed_;
 };
 

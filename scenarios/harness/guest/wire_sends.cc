@@ -9,12 +9,11 @@
 
 #include "broker/base/hash.h"
 #include "broker/base/utf8.h"
+#include "broker/client/record_identity.h"
 #include "broker/history/programs.h"
 #include "broker/history/sends.h"
-#include "broker/wire/messages/api_versions.h"
 #include "broker/wire/record.h"
 #include "broker/wire/record_batch.h"
-#include "scenarios/harness/guest/record_digest.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -23,9 +22,7 @@ using wire::KafkaError;
 
 constexpr size_t kPlainBytesMax = size_t{1} << 30;
 constexpr int64_t kOldMs = 10'000;
-// After delivery.timeout.ms, these clients report a batch as failed while they wait for its
-// response, and then ignore the response. Others close the connection.
-constexpr std::string_view kExpiring[] = {"apache-kafka-java", "kafka-python"};
+constexpr int64_t kCurrentMs = 500;
 
 // Returns whether no retry can help: the record was not written, and the client knows it. However,
 // a batch that is too large may be split and sent again in parts.
@@ -56,11 +53,6 @@ std::string shown(const std::optional<Bytes>& bytes) {
 }  // namespace
 
 void WireSends::on_request(const Exchange& exchange, const Slice& body) {
-  if (exchange.api == wire::ApiKey::kApiVersions) {
-    const auto versions = exchange.read<wire::ApiVersionsRequest>(body);
-    if (versions && std::ranges::count(kExpiring, versions->client_software_name) > 0)
-      expiring_.insert(exchange.connection);
-  }
   if (exchange.api != wire::ApiKey::kProduce) return;
   const auto request = exchange.read<wire::ProduceRequest>(body);
   if (!request) return;
@@ -91,19 +83,23 @@ WireSends::Sends::iterator WireSends::sent_before(const Identity& identity, uint
 WireSends::Batch WireSends::note_batch(const Exchange& exchange,
                                        const wire::ProduceRequest& request,
                                        TopicPartition partition, const Slice& records) {
-  Batch batch{.partition = std::move(partition), .records = {}};
+  Batch batch{.partition = std::move(partition), .records = {}, .client_id = exchange.client_id};
   const auto view = wire::parse_batch(records.view());
   const auto plain = view ? wire::plain_records(records, kPlainBytesMax)
                           : Result<Slice>(std::unexpected(view.error()));
   if (!plain) return batch;
-  batch.given_up_ms = give_up_time(exchange, *view);
+  const check::Library* const library = names_.library_of(exchange.client_id);
+  const Instant given_up = library != nullptr && library->expires_in_flight
+                               ? clock_.now() + milliseconds(delivery_timeout_ms_)
+                               : Instant::far_future();
+  bool is_retry = false;
   const bool is_idempotent = view->has_producer();
   std::string more = request.transactional_id.value_or("");
   if (more.empty() && is_idempotent) more = std::to_string(view->producer_id());
-  const uint64_t producer = names_.number_of(exchange.client_id, more);
+  const uint64_t producer = batch.producer = names_.number_of(exchange.client_id, more);
   wire::RecordIterator each(plain->view(), view->record_count());
   for (int32_t place = 0; const auto record = each.next(); ++place) {
-    const uint64_t digest = digest_of_record(*record);
+    const uint64_t digest = client::digest_on_wire(*record);
     const int64_t mark =
         is_idempotent ? view->base_sequence() + place : record->timestamp_in(*view);
     const Identity identity{.producer = producer,
@@ -112,8 +108,11 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
                             .digest = digest,
                             .mark = mark};
     auto known = sent_before(identity, exchange.connection);
+    is_retry |= known != sent_.end();
     if (known == sent_.end()) {
-      known = sent_.emplace(identity, Known{.sent = {producer, ++last_ids_[producer]}});
+      known = sent_.emplace(identity,
+                            Known{.sent = {producer, ++last_ids_[producer]}, .given_up = given_up});
+      note_delay(batch, record->timestamp_in(*view));
       open_.emplace(known->second.sent, known);
       const EventId send = emit(probe_, producer,
                                 history::SendInvoked{.send_id = known->second.sent.id,
@@ -130,15 +129,28 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
     known->second.connection = exchange.connection;
     batch.records.push_back(known->second.sent);
   }
+  if (is_retry)
+    emit(probe_, producer, history::SendRetried{batch.partition.topic, batch.partition.partition});
   return batch;
 }
 
-// Some clients still send a batch that they have just given up. If it seems to be much older, the
-// program has chosen its timestamps.
-int64_t WireSends::give_up_time(const Exchange& exchange, const wire::BatchView& batch) {
-  const int64_t given_up_ms = batch.timestamp_of(0) + delivery_timeout_ms_;
-  const bool is_known = given_up_ms + delivery_timeout_ms_ > clock_.wall_now().to_ms();
-  return is_known && expiring_.contains(exchange.connection) ? given_up_ms : INT64_MAX;
+// A library sets the timestamp in send(), unless the program has chosen one. It counts only if
+// earlier ones were current and none was later, and only for the time since the partition's last
+// ack.
+void WireSends::note_delay(const Batch& batch, int64_t timestamp_ms) {
+  const auto [found, is_new] = stamps_.try_emplace({batch.client_id, batch.partition.topic});
+  Stamps& stamps = found->second;
+  if (is_new) stamps.first = clock_.now();
+  const int32_t partition = batch.partition.partition;
+  const int64_t age_ms = clock_.wall_now().to_ms() - timestamp_ms;
+  const Instant acked = stamps.acks.try_emplace(partition, stamps.first).first->second;
+  const int64_t idle_ms = (clock_.now() - acked).to_ms();
+  int64_t& latest_ms = stamps.latest_ms[partition];
+  const int64_t delay_ms = std::min(age_ms, idle_ms);
+  if (stamps.was_current && timestamp_ms >= latest_ms && delay_ms >= kCurrentMs)
+    emit(probe_, batch.producer, history::SendDelayed{delay_ms});
+  latest_ms = std::max(latest_ms, timestamp_ms);
+  stamps.was_current |= std::abs(age_ms) < kCurrentMs;
 }
 
 void WireSends::note_content(const std::string& topic, const wire::RecordView& record,
@@ -189,6 +201,12 @@ void WireSends::note_acks(const Batch& batch,
   const bool is_acked = answer.error_code == KafkaError::kNone ||
                         answer.error_code == KafkaError::kDuplicateSequenceNumber;
   const bool is_over = is_acked || is_final(answer.error_code, batch.records.size());
+  if (is_acked)
+    stamps_[{batch.client_id, batch.partition.topic}].acks[batch.partition.partition] =
+        clock_.now();
+  if (!is_over)
+    emit(probe_, batch.producer,
+         history::SendRetried{batch.partition.topic, batch.partition.partition});
   for (size_t i = 0; i < batch.records.size(); ++i) {
     const Sent& sent = batch.records[i];
     const auto found = open_.find(sent);
@@ -197,9 +215,10 @@ void WireSends::note_acks(const Batch& batch,
     known->second.connection = 0;
     if (!is_over) continue;
     open_.erase(found);
+    const Instant given_up = known->second.given_up;
     if (known->first.epoch < 0) sent_.erase(known);
     const Offset base = answer.base_offset;
-    if (is_acked && clock_.wall_now().to_ms() >= batch.given_up_ms)
+    if (is_acked && clock_.now() >= given_up)
       emit(probe_, sent.producer,
            history::SendUnknown{.send_id = sent.id, .error = "delivery.timeout.ms was over"});
     else if (is_acked)

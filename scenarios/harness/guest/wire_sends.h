@@ -8,7 +8,6 @@
 #include <compare>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,7 +52,8 @@ class WireSends final : public WireListener {
   struct Batch {
     TopicPartition partition;
     std::vector<Sent> records;
-    int64_t given_up_ms = INT64_MAX;  // when the client reports it as failed
+    std::string client_id;
+    uint64_t producer = 0;
   };
   // Identifies a record across retries. A retry is distinguished from another record with the same
   // value by its sequence number if the producer is idempotent, otherwise by its timestamp. Several
@@ -69,6 +69,14 @@ class WireSends final : public WireListener {
   struct Known {
     Sent sent;
     uint64_t connection = 0;  // connection on which it waits for a response; 0: none
+    Instant given_up = Instant::far_future();  // from then on, its library ignores a response
+  };
+  // What the timestamps of one client's records to one topic have shown.
+  struct Stamps {
+    bool was_current = false;              // the program has left a timestamp to its library
+    std::map<int32_t, Instant> acks;       // the latest, by partition
+    std::map<int32_t, int64_t> latest_ms;  // timestamp, by partition
+    Instant first;                         // when it sent its first record
   };
   using Sends = std::multimap<Identity, Known>;
 
@@ -77,7 +85,7 @@ class WireSends final : public WireListener {
                    TopicPartition partition, const Slice& records);
   void note_content(const std::string& topic, const wire::RecordView& record, uint64_t producer,
                     EventId send);
-  int64_t give_up_time(const Exchange& exchange, const wire::BatchView& batch);
+  void note_delay(const Batch& batch, int64_t timestamp_ms);
   void note_age(const TopicPartition& partition, int64_t timestamp_ms, uint64_t producer,
                 EventId send);
   void note_acks(const Batch& batch, const wire::ProduceResponse::Topic::Partition& answer);
@@ -87,8 +95,8 @@ class WireSends final : public WireListener {
   WireNames& names_;
   SentContents& contents_;
   const int64_t delivery_timeout_ms_;
-  std::set<uint64_t> expiring_;  // connections of clients that give up batches in flight
-  std::map<uint64_t, std::vector<Batch>> requests_;  // by the number of their exchange
+  std::map<std::pair<std::string, std::string>, Stamps> stamps_;  // by client id and topic
+  std::map<uint64_t, std::vector<Batch>> requests_;               // by the number of their exchange
   // Records that have had no response yet. For idempotent producers, also others: some producers
   // resend an acked record because the response came too late, and the broker detects the
   // duplicate.

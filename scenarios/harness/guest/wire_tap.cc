@@ -5,8 +5,9 @@
 
 namespace faultline::scenarios {
 
-void WireTap::sent(uint64_t connection, std::string_view bytes) {
+void WireTap::sent(uint64_t connection, std::string_view bytes, int32_t node) {
   Connection& tapped = connections_[connection];
+  tapped.node = node;
   tapped.out.feed(Slice::copy_of(bytes));
   for (auto frame = tapped.out.next(); frame && *frame; frame = tapped.out.next())
     on_request(connection, tapped, **frame);
@@ -30,7 +31,8 @@ void WireTap::on_request(uint64_t number, Connection& connection, const Slice& f
                           .connection = number,
                           .api = request->api->key,
                           .version = request->header.api_version,
-                          .client_id = request->header.client_id.value_or("")};
+                          .client_id = request->header.client_id.value_or(""),
+                          .node = connection.node};
   connection.exchanges[request->header.correlation_id] = exchange;
   for (WireListener* listener : listeners_) listener->on_request(exchange, request->body);
 }

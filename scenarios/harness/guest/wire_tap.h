@@ -19,6 +19,7 @@ struct Exchange {
   wire::ApiKey api{};
   int version = 0;
   std::string client_id;
+  int32_t node = -1;  // at the other end; -1: unknown
 
   template <class Message>
   Result<Message> read(const Slice& body) const {
@@ -40,7 +41,8 @@ class WireTap {
   // The listeners are called in this order. They must outlive the tap.
   explicit WireTap(std::vector<WireListener*> listeners) : listeners_(std::move(listeners)) {}
 
-  void sent(uint64_t connection, std::string_view bytes);
+  // `node`: the one at the other end of the connection.
+  void sent(uint64_t connection, std::string_view bytes, int32_t node = -1);
   void received(uint64_t connection, std::string_view bytes);
   void end();
 
@@ -49,6 +51,7 @@ class WireTap {
   struct Connection {
     wire::FrameAssembler out{kFrameMax};
     wire::FrameAssembler in{kFrameMax};
+    int32_t node = -1;
     std::map<int32_t, Exchange> exchanges;  // by correlation id
   };
 

@@ -40,6 +40,8 @@ class ApplicationHost {
   virtual bool may_run_commands() const = 0;
   // Returns why the brokers cannot run here, such as a missing release, or an empty string.
   virtual std::string why_no_brokers(const std::string& software) const = 0;
+  // Returns why a library cannot run here, with the command that installs it, or an empty string.
+  virtual std::string why_no_library(ClientLibrary library) const = 0;
   // Scenario and signals must outlive the returned object.
   virtual std::unique_ptr<RunningApplications> begin(const Scenario& scenario,
                                                      RunSignals& signals) const = 0;

@@ -2,8 +2,12 @@
 // The audit: new consumers read every partition to its end. If one cannot read for some time
 // although all faults have been healed, it reports the gap, searches for the next readable offset
 // and continues there. So records lost to a damaged disk are distinguished from those that remain.
+// A partition with markers is read once more with read_committed, because a wrong marker hides
+// committed records or shows aborted ones.
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <utility>
 
 #include "broker/client/admin.h"
 #include "broker/client/consumer.h"
@@ -37,8 +41,10 @@ Duration audit_patience(const Scenario& scenario, int64_t fetch_bytes) {
 class AuditReader {
  public:
   AuditReader(Env& env, client::ConsumerConfig config, uint64_t number, Duration patience,
-              RunSignals& signals)
+              bool may_have_markers, RunSignals& signals)
       : env_(env),
+        config_(config),
+        may_have_markers_(may_have_markers),
         number_(number),
         signals_(signals),
         patience_(patience),
@@ -83,7 +89,39 @@ class AuditReader {
                               .partition = partition.partition,
                               .start_offset = std::max(start, kept_from),
                               .end_offset = end});
-    CO_TRY(co_await look_up_times(std::move(partition)));
+    const bool has_markers = may_have_markers_ && std::ssize(timestamps_) < end - start;
+    CO_TRY(co_await look_up_times(partition));
+    if (has_markers)
+      CO_TRY(co_await read_committed(std::move(partition), std::max(start, kept_from), end));
+    co_return Result<void>{};
+  }
+
+  // Stops at the first open transaction, or where the partition is unreadable.
+  Task<Result<void>> read_committed(TopicPartition partition, Offset start, Offset end) {
+    if (!careful_) {
+      client::ConsumerConfig config = config_;
+      config.isolation_level = client::IsolationLevel::kReadCommitted;
+      careful_.emplace(env_, std::move(config), number_ + kReadersMax);
+    }
+    const Result<Offset> stable = co_await careful_->offset_for(partition, wire::kLatestTimestamp);
+    if (!stable && stable.error().code == ErrorCode::kCancelled)
+      co_return std::unexpected(stable.error());
+    end = std::min(end, stable.value_or(start));
+    careful_->assign({partition});
+    careful_->seek(partition, start);
+    Instant deadline = env_.clock.now() + patience_;
+    for (Offset position = start; position < end && env_.clock.now() < deadline;) {
+      const Result<std::vector<client::ConsumedRecord>> records =
+          co_await careful_->poll(milliseconds(20));
+      if (!records && records.error().code == ErrorCode::kCancelled)
+        co_return std::unexpected(records.error());
+      if (!records) break;
+      const Offset before = std::exchange(position, careful_->position(partition).value_or(start));
+      if (position <= before) continue;
+      note_progress();
+      deadline = env_.clock.now() + patience_;
+    }
+    careful_->assign({});
     co_return Result<void>{};
   }
 
@@ -165,12 +203,15 @@ class AuditReader {
   }
 
   Env& env_;
+  const client::ConsumerConfig config_;
+  const bool may_have_markers_;
   const uint64_t number_;
   RunSignals& signals_;
   const Duration patience_;
   std::vector<int64_t> timestamps_;  // of the records read from the current partition
   std::string why_;                  // why the latest poll returned nothing
   client::Consumer consumer_;
+  std::optional<client::Consumer> careful_;  // with read_committed
 };
 
 class AuditProgram final : public sim::Program {
@@ -192,8 +233,8 @@ class AuditProgram final : public sim::Program {
     size_t done = 0;
     Scope others(env_.executor);
     for (size_t i = count; i-- > 0;) {
-      readers_.push_back(
-          std::make_unique<AuditReader>(env_, config_, kAuditConsumer + i, patience_, signals_));
+      readers_.push_back(std::make_unique<AuditReader>(env_, config_, kAuditConsumer + i, patience_,
+                                                       may_have_markers(), signals_));
       const size_t from = all.size() * i / count;
       Task<void> reading =
           readers_.back()->read(all.subspan(from, all.size() * (i + 1) / count - from), &done);
@@ -213,6 +254,14 @@ class AuditProgram final : public sim::Program {
 
  private:
   using Counts = std::map<std::string, int32_t>;
+
+  // The results of streams have their own reader of committed records.
+  bool may_have_markers() const {
+    return std::ranges::any_of(scenario_.clients, [](const Client& each) {
+      return each.is_program() || each.config.contains("transactional.id") ||
+             each.type == ClientType::kProcessor;
+    });
+  }
 
   bool has(OperationKind kind, const std::string& topic = {}) const {
     return std::ranges::any_of(scenario_.operations, [&](const Operation& operation) {

@@ -15,7 +15,6 @@
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/lasting_causes.h"
 #include "scenarios/harness/run/limits.h"
-#include "scenarios/harness/run/queue_accounts.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/request_errors.h"
 #include "scenarios/harness/run/stalls.h"
@@ -111,7 +110,6 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   ApplicationEnds ends(played);
   StreamChecks streams(played);
   FailedRequests failed_requests(played);
-  QueueAccounts queues(played);
   Denials denials(played, checks);
   EpisodeChecks episodes(played);
   for (uint64_t i = events.first_index(); i < events.end_index(); ++i) {
@@ -123,7 +121,6 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
     ends.on_event(event);
     streams.on_event(event);
     failed_requests.on_event(event);
-    queues.on_event(event);
     episodes.on_event(event);
   }
   check::CheckReport report =
@@ -131,7 +128,6 @@ check::CheckReport judge_recorded(const Scenario& scenario, uint64_t seed,
   ends.add_to(report);
   streams.add_to(report);
   failed_requests.add_to(report);
-  queues.add_to(report);
   give_verdict(played, report);
   return report;
 }

@@ -2,6 +2,7 @@
 #include "scenarios/harness/run/lasting_causes.h"
 
 #include <algorithm>
+#include <functional>
 
 #include <fmt/format.h>
 
@@ -12,50 +13,70 @@ namespace faultline::scenarios {
 
 namespace {
 
-// Returns whether a finding is about a client that waits for the coordinator of this internal
-// topic.
-bool waits_for(const std::string& topic, std::string_view property, const check::Finding& finding) {
-  if (topic.starts_with("share")) return property == "Sg4";
-  if (finding.subject.name.starts_with("transactional.id "))
-    return topic.starts_with("transaction");
-  return topic.starts_with("offsets") && finding.subject.name.starts_with("group ");
+// Something in the scenario that keeps the cluster, or one of its services, from working.
+struct LastingCause {
+  std::string sentence;
+  // Returns whether it covers findings of this property about this Subject::name.
+  std::function<bool(std::string_view property, const std::string& subject)> covers;
+};
+
+// Returns whether the subject is a group with a member that `is_meant`.
+bool is_group_of(const Scenario& scenario, const std::string& subject, const auto& is_meant) {
+  return std::ranges::any_of(scenario.clients, [&](const Client& client) {
+    const auto group = client.config.find("group.id");
+    if (client.type == ClientType::kApplication) return subject.starts_with("group ");
+    return subject == "group " + (group == client.config.end() ? client.stream : group->second) &&
+           is_meant(client);
+  });
 }
 
-// Each of these functions returns a cause, or an empty string.
-
-std::string missing_internal_topic(const Scenario& scenario, const check::PropertyResult& result) {
+void add_missing_topics(const Scenario& scenario, std::vector<LastingCause>& causes) {
   constexpr int64_t kSegmentMin = 1 << 20;  // KIP-1030
   for (const std::string topic :
        {"offsets.topic", "transaction.state.log", "share.coordinator.state.topic"}) {
-    if (std::ranges::any_of(result.findings, [&](const check::Finding& each) {
-          return each.kind == check::Finding::Kind::kViolation &&
-                 !waits_for(topic, result.property.id, each);
-        }))
-      continue;
+    const auto covers = [&scenario, topic](std::string_view property, const std::string& subject) {
+      if (topic.starts_with("share")) return property == "Sg4";
+      if (topic.starts_with("offsets")) return subject.starts_with("group ");
+      return subject.starts_with("transactional.id ") ||
+             is_group_of(scenario, subject, [](const Client& each) {
+               return each.type == ClientType::kProcessor || each.type == ClientType::kStream;
+             });
+    };
     const std::string copies = topic + ".replication.factor";
     if (scenario.cluster.config.contains(copies) &&
         broker_integer(scenario, copies) > std::ssize(scenario.cluster.brokers))
-      return copies + " exceeds the number of brokers";
-    if (broker_integer(scenario, topic + ".segment.bytes") < kSegmentMin)
-      return topic + ".segment.bytes is below the least segment.bytes of a topic";
+      causes.push_back({copies + " exceeds the number of brokers", covers});
+    else if (broker_integer(scenario, topic + ".segment.bytes") < kSegmentMin)
+      causes.push_back(
+          {topic + ".segment.bytes is below the least segment.bytes of a topic", covers});
   }
-  return {};
 }
+
+int64_t round_trip_ms(const Scenario& scenario) {
+  return (scenario.cluster.network.latency.p99 * 2 + scenario.cluster.disk.fsync.p99).to_ms();
+}
+
+// `kind`: "broker", "group.consumer" or "group.share".
+std::string expiring_session(const Scenario& scenario, const std::string& kind) {
+  const int64_t session_ms = broker_integer(scenario, kind + ".session.timeout.ms");
+  return session_ms - round_trip_ms(scenario) <=
+                 broker_integer(scenario, kind + ".heartbeat.interval.ms")
+             ? kind + ".session.timeout.ms expires between two heartbeats"
+             : "";
+}
+
+// Each of these functions returns a cause that stops the whole cluster, or an empty string.
 
 std::string expiring_timeout(const Scenario& scenario) {
   constexpr int64_t kQuorumFetchWaitMs = 500;
-  const int64_t trip_ms =
-      (scenario.cluster.network.latency.p99 * 2 + scenario.cluster.disk.fsync.p99).to_ms();
+  const int64_t trip_ms = round_trip_ms(scenario);
   const auto ms = [&](const std::string& name) { return broker_integer(scenario, name); };
   if (ms("controller.quorum.fetch.timeout.ms") - trip_ms <= kQuorumFetchWaitMs)
     return "controller.quorum.fetch.timeout.ms expires during an idle fetch";
   if (ms("initial.broker.registration.timeout.ms") < ms("broker.session.timeout.ms"))
     return "initial.broker.registration.timeout.ms expires before the session of the previous "
            "process";
-  for (const std::string kind : {"broker", "group.consumer", "group.share"})
-    if (ms(kind + ".session.timeout.ms") - trip_ms <= ms(kind + ".heartbeat.interval.ms"))
-      return kind + ".session.timeout.ms expires between two heartbeats";
-  return {};
+  return expiring_session(scenario, "broker");
 }
 
 std::string outdated_node(const Scenario& scenario) {
@@ -85,15 +106,52 @@ std::string lost_quorum(const Scenario& scenario, const check::Timeline& timelin
              : fmt::format("{} of {} controllers have lost their metadata", emptied, voters.size());
 }
 
-void permit_all(check::PropertyResult& result, std::string sentence) {
-  result.excused["error-demanded"] += std::exchange(result.violations, 0);
+std::vector<LastingCause> lasting_causes(const Scenario& scenario,
+                                         const check::Timeline& timeline) {
+  std::vector<LastingCause> causes;
+  add_missing_topics(scenario, causes);
+  causes.push_back(
+      {expiring_session(scenario, "group.share"),
+       [](std::string_view property, const std::string&) { return property == "Sg4"; }});
+  causes.push_back({expiring_session(scenario, "group.consumer"),
+                    [&scenario](std::string_view, const std::string& subject) {
+                      return is_group_of(scenario, subject, [](const Client& each) {
+                        const auto protocol = each.config.find("group.protocol");
+                        return protocol != each.config.end() && protocol->second == "consumer";
+                      });
+                    }});
+  for (std::string sentence :
+       {expiring_timeout(scenario), outdated_node(scenario), lost_quorum(scenario, timeline)})
+    causes.push_back(
+        {std::move(sentence), [](std::string_view, const std::string&) { return true; }});
+  std::erase_if(causes, [](const LastingCause& each) { return each.sentence.empty(); });
+  return causes;
+}
+
+// Excuses the violations whose subject the cause covers. The others stay.
+void permit(check::PropertyResult& result, const LastingCause& cause, std::string sentence) {
+  const auto covers = [&](const std::string& subject) {
+    return cause.covers(result.property.id, subject);
+  };
+  uint64_t count = 0;
+  std::erase_if(result.violations_of, [&](const auto& each) {
+    count += covers(each.first) ? each.second : 0;
+    return covers(each.first);
+  });
+  std::erase_if(result.findings, [&](const check::Finding& each) {
+    return each.kind == check::Finding::Kind::kViolation && covers(each.subject.name);
+  });
+  const bool is_left = std::ranges::count(result.findings, check::Finding::Kind::kViolation,
+                                          &check::Finding::kind) > 0;
+  count = is_left ? std::min(count, result.violations - 1) : result.violations;
+  if (count == 0) return;
+  result.excused["error-demanded"] += count;
+  result.violations -= count;
+  result.permissions.insert(std::move(sentence));
+  if (is_left) return;
   result.violations_in.clear();
   result.too_short_ns = 0;
-  std::erase_if(result.findings, [](const check::Finding& each) {
-    return each.kind == check::Finding::Kind::kViolation;
-  });
   result.verdict = check::Verdict::kUnknown;
-  result.permissions.insert(std::move(sentence));
 }
 
 }  // namespace
@@ -108,14 +166,12 @@ void permit_lasting_causes(const Scenario& scenario, check::CheckReport& report)
   for (check::PropertyResult& result : report.properties) {
     if (result.violations == 0) continue;
     if (may_vote && result.property.id == "I9" && std::ranges::all_of(result.findings, is_vote))
-      permit_all(
-          result,
-          "a controller voted with a new disk: controller.quorum.voters has no directory ids");
+      permit(result, {{}, [](std::string_view, const std::string&) { return true; }},
+             "a controller voted with a new disk: controller.quorum.voters has no directory ids");
     if (std::ranges::count(kOfProgress, result.property.id) == 0) continue;
-    for (const std::string& cause :
-         {missing_internal_topic(scenario, result), expiring_timeout(scenario),
-          outdated_node(scenario), lost_quorum(scenario, report.timeline)})
-      if (!cause.empty()) permit_all(result, "the cluster does not recover: " + cause);
+    for (const LastingCause& cause : lasting_causes(scenario, report.timeline))
+      if (result.violations > 0)
+        permit(result, cause, "the cluster does not recover: " + cause.sentence);
   }
 }
 

@@ -61,7 +61,7 @@ void QueueAccounts::on(const history::ShareBegan& event) {
 }
 
 void QueueAccounts::on(const history::ShareTaken& event) {
-  const auto count = static_cast<uint64_t>(event.end - event.start);
+  const uint64_t count = records_in({event.topic, event.partition}, event.start, event.end);
   WorkerAccount& worker = worker_of(event.group, event.member);
   worker.taken += count;
   if (event.deliveries > 1) worker.taken_again += count;
@@ -77,7 +77,7 @@ void QueueAccounts::on(const ShareEnded& event) {
   if (event.reason == history::kShareConfirmed) return;
   if (!event.member.empty())
     worker_of(event.group, event.member).ended[event.reason] +=
-        static_cast<uint64_t>(event.end - event.start);
+        records_in({event.topic, event.partition}, event.start, event.end);
   Queue& queue = queues_[{event.group, {event.topic, event.partition}}];
   for (Offset offset = event.start; offset < event.end; ++offset) {
     Record& record = queue.records[offset];
@@ -91,20 +91,19 @@ void QueueAccounts::on(const ShareEnded& event) {
 void QueueAccounts::on(const history::BrokerAcked& event) {
   if (event.is_duplicate) return;
   const TopicPartition id{event.topic, event.partition};
-  std::map<Offset, Acked>& acked = acked_[id];
-  const auto end = acked.upper_bound(event.last_offset);
-  // After a loss, new records may even lie before the start of a queue.
-  if (end != acked.begin() && std::prev(end)->second.last >= event.base_offset)
-    for (const auto& [place, queue] : queues_)
-      if (place.second == id && event.base_offset < queue.start)
-        groups_[place.first].skipped +=
-            static_cast<uint64_t>(std::min(queue.start, event.last_offset + 1) - event.base_offset);
-  acked[event.base_offset] = {event.last_offset, now_ns_};
+  acked_[id][event.base_offset] = {event.last_offset, now_ns_};
+  std::set<Offset>& markers = markers_[id];  // after a loss, records may replace some
+  markers.erase(markers.lower_bound(event.base_offset), markers.upper_bound(event.last_offset));
 }
 
-void QueueAccounts::on(const history::LogStartMoved& event) {
-  Offset& start = starts_[{event.topic, event.partition}];
-  start = std::max(start, event.start_offset);
+void QueueAccounts::on(const history::LogTransaction& event) {
+  if (event.end_offset > 0) markers_[{event.topic, event.partition}].insert(event.end_offset - 1);
+}
+
+uint64_t QueueAccounts::records_in(const TopicPartition& partition, Offset start, Offset end) {
+  const std::set<Offset>& markers = markers_[partition];
+  return static_cast<uint64_t>(end - start -
+                               std::distance(markers.lower_bound(start), markers.lower_bound(end)));
 }
 
 void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
@@ -114,7 +113,9 @@ void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
     if (records.count++ < kExamplesMax)
       records.examples.push_back(partition.to_string() + "@" + std::to_string(offset));
   };
+  const auto markers = markers_.find(partition);
   for (const auto& [offset, record] : queue.records) {
+    if (markers != markers_.end() && markers->second.contains(offset)) continue;
     if (record.deliveries > 0) ++account.delivered;
     if (record.deliveries > 1) add(QueueAccount::kDeliveredAgain, offset);
     if (record.was_released) add(QueueAccount::kReleased, offset);
@@ -122,18 +123,12 @@ void QueueAccounts::sum_up(const TopicPartition& partition, const Queue& queue,
   }
   const auto acked = acked_.find(partition);
   if (acked == acked_.end()) return;
-  const Offset log_start = starts_.contains(partition) ? starts_.at(partition) : 0;
   for (const auto& [first, batch] : acked->second) {
     for (Offset offset = std::max(first, queue.start); offset <= batch.last; ++offset) {
       const auto record = queue.records.find(offset);
       const bool is_over = record != queue.records.end() && !record->second.outcome.empty();
       if (!is_over) add(QueueAccount::kUnfinished, offset);
       const int64_t length_ns = (is_over ? record->second.over_ns : now_ns_) - batch.time_ns;
-      const bool is_deleted = is_over && record->second.outcome == QueueAccount::kDeleted;
-      const bool is_reused = length_ns < -check::kSecondNs;
-      account.skipped += (is_deleted && offset < log_start) || is_reused ? 1 : 0;
-      account.is_stuck |=
-          !is_over && length_ns >= check::kStallMinNs && record != queue.records.end();
       if (length_ns <= account.longest_wait.length_ns) continue;
       account.longest_wait = {partition, offset, batch.time_ns, length_ns,
                               is_over ? record->second.outcome : QueueAccount::kUnfinished};
@@ -147,25 +142,6 @@ std::vector<QueueAccount> QueueAccounts::list() const {
   std::vector<QueueAccount> list;
   for (auto& [name, group] : groups) list.push_back(std::move(group));
   return list;
-}
-
-void QueueAccounts::add_to(check::CheckReport& report) const {
-  for (QueueAccount& group : list()) {
-    uint64_t left = group.is_stuck ? group.records[QueueAccount::kUnfinished].count : 0;
-    for (const WorkerAccount& worker : group.workers) {
-      const auto account =
-          std::ranges::find(report.account, worker.client, &check::ClientAccount::name);
-      if (account == report.account.end() || account->type != check::ClientType::kConsumer)
-        continue;
-      account->left_unread = std::max(account->left_unread, std::exchange(left, 0));
-      account->skipped = std::exchange(group.skipped, 0);
-      account->read = worker.taken;
-      account->read_again = worker.taken_again;
-      // Idle workers are no sign of trouble; `longest_wait` is.
-      account->longest_silence = {};
-      account->partition_silences.clear();
-    }
-  }
 }
 
 }  // namespace faultline::scenarios

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // QueueAccounts: what share groups (queues, KIP-932) have done with their records, and what each
-// worker did. It judges nothing; model/check/share_checks.h does.
+// worker did, according to the brokers. It neither judges (model/check/share_checks.h) nor counts
+// harm (model/harm/receipts.h).
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "broker/history/markers.h"
 #include "broker/history/records.h"
 #include "broker/history/shares.h"
 #include "model/check/suite.h"
@@ -53,8 +56,6 @@ struct QueueAccount {
   std::string group;
   uint64_t delivered = 0;  // records, however often
   std::map<std::string_view, QueueRecords> records;
-  bool is_stuck = false;  // a delivered record has been unfinished for as long as a stall
-  uint64_t skipped = 0;   // deleted unfinished, or written at an offset that was finished before
   Wait longest_wait;
   std::vector<WorkerAccount> workers;
 };
@@ -65,8 +66,7 @@ class QueueAccounts final : public sim::EventObserver {
   explicit QueueAccounts(const Scenario& scenario, sim::EventObserver* next = nullptr);
 
   void on_event(const sim::EventView& event) override;
-  // Call these after the last event. add_to() sets how many records the workers have read.
-  void add_to(check::CheckReport& report) const;
+  // Call it after the last event.
   std::vector<QueueAccount> list() const;
 
  private:
@@ -86,16 +86,18 @@ class QueueAccounts final : public sim::EventObserver {
     int64_t time_ns = 0;
   };
 
+  // Returns how many of these offsets are not markers.
+  uint64_t records_in(const TopicPartition& partition, Offset start, Offset end);
   WorkerAccount& worker_of(const std::string& group, const std::string& member);
   void on(const history::ShareBegan& event);
   void on(const history::ShareTaken& event);
   void on(const history::ShareEnded& event);
   void on(const history::BrokerAcked& event);
-  void on(const history::LogStartMoved& event);
+  void on(const history::LogTransaction& event);
   void sum_up(const TopicPartition& partition, const Queue& queue, QueueAccount& account) const;
 
   sim::EventObserver* const next_;
-  std::map<TopicPartition, Offset> starts_;  // of logs that have lost their head
+  std::map<TopicPartition, std::set<Offset>> markers_;
   bool has_queues_ = false;
   int64_t now_ns_ = 0;
   std::map<std::string, QueueAccount> groups_;  // with their workers only

@@ -19,7 +19,6 @@
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/phases.h"
 #include "scenarios/harness/run/program_places.h"
-#include "scenarios/harness/run/queue_accounts.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/request_errors.h"
 #include "scenarios/harness/run/stalls.h"
@@ -384,8 +383,6 @@ struct Session::State final : sim::EventObserver {
       result.recorder->add_observer(*streams);
       failed_requests.emplace(scenario);
       result.recorder->add_observer(*failed_requests);
-      queues.emplace(scenario);
-      result.recorder->add_observer(*queues);
     }
     if (options.observer != nullptr) result.recorder->add_observer(*options.observer);
     run.emplace(scenario, options, result, *checks);
@@ -417,7 +414,6 @@ struct Session::State final : sim::EventObserver {
   std::optional<ApplicationEnds> ends;
   std::optional<StreamChecks> streams;
   std::optional<FailedRequests> failed_requests;
-  std::optional<QueueAccounts> queues;
   std::unique_ptr<EpisodeChecks> episodes;
   std::optional<Run> run;  // last, because its destructor still emits events to the others
 };
@@ -499,7 +495,6 @@ RunResult Session::finish() {
     state.failed_requests->add_to(result.report);
     result.failed_requests = state.failed_requests->list();
   }
-  if (state.queues) state.queues->add_to(result.report);
   give_verdict(state.scenario, result.report);
   return result;
 }

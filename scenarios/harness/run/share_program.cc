@@ -53,9 +53,18 @@ class ShareProgram final : public sim::Program {
   }
 
   Task<Result<void>> work_on(const client::SharedRecords* records) {
+    const bool takes_time = client_.record_time > Duration{};
+    history::ShareWorked worked{records->partition.topic, records->partition.partition,
+                                records->first, records->first};
     for (Offset offset = records->first; offset <= records->last && !time_.is_over(); ++offset) {
-      if (client_.record_time > Duration{}) CO_TRY(co_await env_.sleep(client_.record_time));
-      consumer_->judge(*records, offset, verdict_on(offset));
+      if (takes_time) CO_TRY(co_await env_.sleep(client_.record_time));
+      const client::ShareVerdict verdict = verdict_on(offset);
+      consumer_->judge(*records, offset, verdict);
+      const bool is_finished = verdict != client::ShareVerdict::kRelease;
+      if (is_finished) worked.end = offset + 1;
+      if (is_finished && !takes_time && offset < records->last) continue;
+      if (worked.end > worked.start) emit(env_.probe, kNumber, worked);
+      worked.start = worked.end = offset + 1;
     }
     co_return Result<void>{};
   }

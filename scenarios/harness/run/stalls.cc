@@ -29,11 +29,14 @@ check::ClientSetup setup_of(const Client& client) {
   if (client.type == ClientType::kProducer) {
     setup.linger_ns = ns("linger.ms");
     if (!client.topics.empty()) setup.writes = client.topics.front();
+    // A gap of 16 times the mean has a probability of 1 in 9 million.
+    if (client.arrivals == Arrivals::kRandom)
+      setup.first_send_ns = 16 * (client.rate.per.ns / client.rate.count);
     return setup;
   }
   setup.group = client_text(client, "group.id");
-  if (client.type == ClientType::kShareConsumer) return setup;
   if (client.assignment.empty()) setup.topics = client.topics;
+  if (client.type == ClientType::kShareConsumer) return setup;
   for (const AssignedPartition& each : client.assignment)
     setup.partitions.push_back({each.topic, static_cast<int32_t>(each.partition)});
   setup.is_member = !setup.group.empty() && client.assignment.empty();
@@ -71,10 +74,12 @@ check::Setup setup_of(const Scenario& scenario) {
   const auto set_or = [&](const std::string& name, int32_t otherwise) {
     return scenario.cluster.config.contains(name) ? number(name) : otherwise;
   };
-  check::Setup setup{.brokers = static_cast<int32_t>(scenario.cluster.brokers.size()),
-                     .session_ns = milliseconds(number("broker.session.timeout.ms")).ns,
-                     .lag_ns = milliseconds(number("replica.lag.time.max.ms")).ns,
-                     .place_of = groups::partition_of_group};
+  check::Setup setup{
+      .brokers = static_cast<int32_t>(scenario.cluster.brokers.size()),
+      .session_ns = milliseconds(number("broker.session.timeout.ms")).ns,
+      .lag_ns = milliseconds(number("replica.lag.time.max.ms")).ns,
+      .consumer_session_ns = milliseconds(number("group.consumer.session.timeout.ms")).ns,
+      .place_of = groups::partition_of_group};
   if (!changes_quorum(scenario)) setup.voters = controllers_of(scenario);
   for (const Topic& topic : scenario.topics)
     setup.topics[topic.name] = {
@@ -94,11 +99,14 @@ check::Setup setup_of(const Scenario& scenario) {
     check::ClientSetup& own = setup.clients[nodes.at(client.id).value] =
         setup_of(is_stream ? as_processor(scenario, client) : client);
     if (is_stream) own.topics.clear();  // its assignment tells them
+    if (client.type != ClientType::kShareConsumer) continue;
+    own.deliveries_max = number("group.share.delivery.count.limit");
+    own.starts_at_end = true;  // Kafka's default; a scenario has no key for the settings of a group
   }
   const Duration usual{check::kStallMinNs};
-  setup.write_stall_ns = std::min(usual, scenario.expect.write_silence_max.value_or(usual)).ns;
-  setup.read_stall_ns = std::min(usual, scenario.expect.read_silence_max.value_or(usual)).ns;
-  setup.read_lag_ns = std::min(usual, scenario.expect.read_lag_max.value_or(usual)).ns;
+  setup.least.write_ns = std::min(usual, scenario.expect.write_silence_max.value_or(usual)).ns;
+  setup.least.read_ns = std::min(usual, scenario.expect.read_silence_max.value_or(usual)).ns;
+  setup.least.lag_ns = std::min(usual, scenario.expect.read_lag_max.value_or(usual)).ns;
   return setup;
 }
 

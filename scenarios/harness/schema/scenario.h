@@ -97,6 +97,9 @@ enum class ClientType : uint8_t {
   kShareConsumer,
 };
 
+// The real library that plays a producer, consumer or processor, through a shipped driver.
+enum class ClientLibrary : uint8_t { kBuiltIn, kJava, kLibrdkafka, kKafkaPython };
+
 // One request of a script as it reaches the broker: a batch with one record.
 struct Delivery {
   Duration at;  // since the start of the run; the list is sorted by time
@@ -114,8 +117,14 @@ struct AssignedPartition {
 };
 
 struct Client {
+  // Returns whether it is a real process, of which a run sees only the traffic.
+  bool is_program() const {
+    return type == ClientType::kApplication || library != ClientLibrary::kBuiltIn;
+  }
+
   std::string id;
   ClientType type = ClientType::kProducer;
+  ClientLibrary library = ClientLibrary::kBuiltIn;
   std::vector<std::string> topics;  // at least one
   std::string user;                 // the user it logs in as; empty: a superuser
   Duration start;                   // since the start of the run

@@ -11,8 +11,8 @@
 #include "broker/history/operations.h"
 #include "broker/history/programs.h"
 #include "broker/history/replicas.h"
-#include "model/check/duration_counts.h"
 #include "model/check/read_offsets.h"
+#include "model/harm/duration_counts.h"
 #include "tests/model/check/expectations.h"
 
 namespace faultline::check {

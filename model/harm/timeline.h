@@ -5,7 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "model/stalls/stall.h"
+#include "broker/env/probe.h"
+#include "model/harm/wait.h"
 
 namespace faultline::check {
 
@@ -29,7 +30,7 @@ struct Timeline {
 
   int64_t step_ns = kSecondNs;
   std::vector<Step> steps;
-  std::vector<Mark> marks;
+  std::vector<Mark> marks;  // model/stalls adds them
 };
 
 }  // namespace faultline::check

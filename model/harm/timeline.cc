@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "model/stalls/timeline.h"
+#include "model/harm/timeline.h"
 
 #include <algorithm>
 

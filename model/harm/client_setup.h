@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// ClientSetup: what a client of a run wants, and the settings that decide how long it waits.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "broker/base/ids.h"
+
+namespace faultline::check {
+
+// A setting that is unknown, as for a user's program, is 0.
+struct ClientSetup {
+  // Returns whether only its traffic shows what it reads, and in which groups.
+  bool is_opaque() const { return is_program && topics.empty() && partitions.empty(); }
+
+  std::string name;
+  bool is_program = false;            // its events are derived from its traffic
+  std::string library{};              // that a shipped driver uses; otherwise empty
+  std::string writes{};               // the first topic of a producer
+  std::vector<std::string> topics{};  // those of which it, or its group, reads all partitions
+  std::vector<TopicPartition> partitions{};  // those that it reads besides
+  std::string group{};                       // empty: it has no coordinator
+  bool is_member = false;                    // the group assigns its partitions
+  bool needs_commit = false;                 // auto.offset.reset=none
+  bool is_static = false;
+  bool has_epochs = false;  // group.protocol=consumer
+  int64_t request_timeout_ns = 0;
+  int64_t backoff_ns = 0;  // reconnect.backoff.max.ms
+  int64_t linger_ns = 0;
+  int64_t fetch_wait_ns = 0;  // fetch.max.wait.ms, if fetch.min.bytes is more than 1
+  int64_t metadata_age_ns = 0;
+  int64_t poll_interval_ns = 0;
+  int64_t commit_interval_ns = 0;  // if it commits automatically
+  int64_t record_ns = 0;           // the time that it works on each record
+  int64_t first_send_ns = 0;       // how late after its start a producer may have its first record
+  // Of a worker of a queue (KIP-932).
+  int64_t deliveries_max = 0;  // 0: it is no worker
+  bool starts_at_end = false;  // share.auto.offset.reset=latest
+};
+using ClientSetups = std::map<int32_t, ClientSetup>;  // by node
+
+}  // namespace faultline::check

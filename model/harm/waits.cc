@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+// The beginning and the end of waits, and the life of clients.
+#include "model/harm/waits.h"
+
+#include <algorithm>
+
+namespace faultline::check {
+
+Waits::Waits(Parties& parties, SentRecords& records, const Receipts& receipts, LeastWaits least)
+    : parties_(parties), records_(records), receipts_(receipts), least_(least) {
+  for (const auto& [node, client] : parties.clients()) {
+    for (const std::string& topic : client.topics) readers_[topic].insert(node);
+    for (const TopicPartition& id : client.partitions) readers_["=" + id.to_string()].insert(node);
+  }
+}
+
+// --- look-up ---
+
+Waits::PartyState& Waits::state_of(const Party& party) {
+  while (states_.size() <= party.number) states_.emplace_back();
+  return states_[party.number];
+}
+
+Waits::LogState& Waits::state_of(const SeenLog& log) {
+  while (logs_.size() <= log.number) logs_.emplace_back();
+  return logs_[log.number];
+}
+
+const ClientSetup& Waits::setup_of(const Line& line) const {
+  return parties_.clients().at(line.party->clients.front());
+}
+
+Waits::Line* Waits::find_line(const Party& party, Activity activity, const SeenLog* log) {
+  const auto found = numbers_.find(std::tuple(party.number, static_cast<uint8_t>(activity),
+                                              log == nullptr ? -1 : int64_t{log->number}));
+  return found == numbers_.end() ? nullptr : &lines_[found->second];
+}
+
+Waits::Line& Waits::line_of(const Party& party, Activity activity, const SeenLog* log) {
+  if (Line* const known = find_line(party, activity, log)) return *known;
+  const size_t number = lines_.size();
+  numbers_[{party.number, static_cast<uint8_t>(activity),
+            log == nullptr ? -1 : int64_t{log->number}}] = number;
+  Line& line = lines_.emplace_back(Line{&party, log, activity, number});
+  const ClientSetup& setup = setup_of(line);
+  line.is_inferred =
+      activity == Activity::kReads ? setup.is_opaque() && party.group.empty() : setup.is_program;
+  line.is_open = activity == Activity::kReads && !line.is_inferred;
+  state_of(party).lines.push_back(number);
+  if (log != nullptr) state_of(*log).lines.push_back(number);
+  return line;
+}
+
+// --- waits ---
+
+void Waits::begin(Line& line, int64_t since_ns) {
+  if (line.since_ns >= 0) return;
+  line.since_ns = since_ns;
+  line.sign_ns = now_ns_;
+  if (!std::exchange(line.is_listed, true)) waiting_.push_back(line.number);
+}
+
+// The party sends a request to a coordinator.
+void Waits::ask(Line* line) {
+  if (line == nullptr) return;
+  lapse(*line);
+  line->since_ns = std::min(line->since_ns, now_ns_);
+  begin(*line, now_ns_);
+  line->is_open = true;
+  line->sign_ns = now_ns_;
+  line->least_ns = 0;
+}
+
+// After a failure, a party still waits only if it tries again soon.
+void Waits::lapse(Line& line) {
+  if (!line.is_open && now_ns_ - line.sign_ns > kStallMinNs) end(&line, /*is_served=*/false);
+}
+
+void Waits::end(Line* line, bool is_served) {
+  if (line == nullptr || line->since_ns < 0) return;
+  if (!is_served && line->is_inferred && line->quiet.length_ns > 0)
+    line->sign_ns = line->quiet.from_ns;
+  const int64_t to_ns = is_served || line->is_sure() ? now_ns_ : line->sign_ns;
+  note_silence(*line, is_served);
+  keep(*line, to_ns, !is_served && now_ns_ - to_ns < kStallMinNs);
+  if (line->log == nullptr) line->is_open = false;
+  line->since_ns = -1;
+  line->least_ns = 0;
+  line->quiet = {};
+  line->refusals = {};
+}
+
+void Waits::keep(const Line& line, int64_t to_ns, bool is_endless) {
+  const int64_t length_ns = to_ns - line.since_ns;
+  if (line.is_inferred && line.activity == Activity::kWrites && length_ns >= kSecondNs)
+    counts_.seen_writes[line.number].push_back({line.since_ns, length_ns});
+  const std::array least_ns{least_.write_ns, least_.read_ns, kStallMinNs};
+  if (length_ns < std::max(line.least_ns, least_ns[static_cast<size_t>(line.activity)])) return;
+  counts_.waits.push_back({line.number, line.since_ns, length_ns, is_endless, line.refusals});
+  Backlog& backlog = lines_[line.number].backlog;
+  if (backlog.age_ns > 0) backlog.stalled_ns = std::max(backlog.stalled_ns, length_ns);
+}
+
+void Waits::note_progress(Activity activity) {
+  const auto index = static_cast<size_t>(activity);
+  if (now_ns_ - progress_ns_[index] >= kStallMinNs / 2)
+    gaps_[index].emplace_back(progress_ns_[index], now_ns_);
+  progress_ns_[index] = now_ns_;
+}
+
+int64_t Waits::total_ns(Activity activity, int64_t from_ns, int64_t to_ns) const {
+  const auto index = static_cast<size_t>(activity);
+  int64_t total_ns = std::max<int64_t>(0, to_ns - std::max(from_ns, progress_ns_[index]));
+  for (const auto& [gap_from_ns, gap_to_ns] : gaps_[index])
+    total_ns = std::max(total_ns, std::min(to_ns, gap_to_ns) - std::max(from_ns, gap_from_ns));
+  return total_ns;
+}
+
+void Waits::on(const Moment& moment, const TimePassed&) {
+  now_ns_ = moment.header.time_ns;
+  if (now_ns_ < looked_ns_ + kSecondNs / 2) return;
+  looked_ns_ = now_ns_;
+  int64_t lag = 0;
+  std::erase_if(waiting_, [&](size_t number) {
+    Line& line = lines_[number];
+    lapse(line);
+    line.is_listed = line.since_ns >= 0;
+    if (line.is_listed && line.activity == Activity::kReads)
+      lag += logs_[line.log->number].end - line.position;
+    return !line.is_listed;
+  });
+  std::ranges::sort(waiting_);
+  Timeline::Step& step = timeline_.at(now_ns_);
+  step.lag = std::max(step.lag, lag);
+}
+
+// --- clients ---
+
+void Waits::want(const Party& party, ClientKey client) {
+  PartyState& state = state_of(party);
+  if (state.wanting.empty()) state.wanted_ns = now_ns_;
+  state.wanting.insert(client);
+  state.has_failed = false;
+}
+
+// Ends the waits of a party if none of its clients wants anything any more.
+void Waits::leave(const Party& party) {
+  const PartyState& state = state_of(party);
+  if (!state.wanting.empty()) return;
+  for (const size_t number : state.lines) {
+    Line& line = lines_[number];
+    if (line.since_ns >= 0 && line.is_sure() && line.activity == Activity::kReads)
+      note_age(line, age_at(line, line.position));
+    end(&line, /*is_served=*/false);
+    keep_backlog(line, /*is_endless=*/false);
+  }
+}
+
+void Waits::on(const Moment& moment, const history::ClientStarted&) {
+  const ClientSetup* const setup = parties_.setup_of(moment);
+  if (setup == nullptr || setup->is_opaque()) return;
+  const Party& party = *parties_.reader_of(moment);
+  want(party, {moment.header.node, 0});
+  for (const size_t number : state_of(party).lines)
+    if (lines_[number].activity == Activity::kReads) await(lines_[number]);
+  if (setup->writes.empty()) return;
+  // Its first send() blocks until it has metadata.
+  Line* const line = coordinator_line(moment);
+  ask(line);
+  line->least_ns = setup->first_send_ns;
+}
+
+void Waits::on(const Moment& moment, const history::ClientStopped& event) {
+  const ClientSetup* const setup = parties_.setup_of(moment);
+  if (setup == nullptr) return;
+  on(moment, ClientDied{});
+  const int32_t node = moment.header.node;
+  if (check::has_failed(event) && !setup->is_program && setup->writes.empty()) {
+    on(moment, history::ClientStarted{});  // its records still wait
+    PartyState& state = state_of(*parties_.reader_of(moment));
+    state.has_failed = state.wanting.size() == 1;
+    if (state.has_failed) return;
+  }
+  for (const Party& party : parties_.all())
+    if (std::erase_if(state_of(party).wanting,
+                      [&](const ClientKey& each) { return each.first == node; }) > 0)
+      leave(party);
+}
+
+// The next process of a consumer continues its reads. Its other requests are gone.
+void Waits::on(const Moment& moment, const ClientDied&) {
+  const int32_t node = moment.header.node;
+  for (const Party& party : parties_.all()) {
+    if (std::ranges::count(party.clients, node) == 0) continue;
+    PartyState& state = state_of(party);
+    if (std::erase_if(state.wanting, [&](const ClientKey& each) { return each.first == node; }) > 0)
+      state.wanting.insert({node, 0});
+    for (const size_t number : state.lines) {
+      Line& line = lines_[number];
+      if (line.activity == Activity::kReads && !line.is_inferred) continue;
+      if (line.activity == Activity::kCommits && party.clients.size() > 1) continue;
+      if (line.is_sure()) note_age(line, age_of(line));
+      end(&line, /*is_served=*/false);
+      line.sent_ns.clear();
+      line.is_open = false;
+      line.pace = {};
+      watched_.erase(number);
+    }
+  }
+}
+
+void Waits::on(const Moment&, const history::OperationAsked& event) {
+  if (event.what != history::OperationAsked::kDeleteTopic) return;
+  for (Line& line : lines_) {
+    if (line.log == nullptr || line.log->name.topic != event.topic) continue;
+    if (line.sent_ns.empty()) end(&line);
+    watched_.erase(line.number);
+    LogState& log = logs_[line.log->number];
+    log.end = 0;
+    log.ends.clear();
+  }
+}
+
+}  // namespace faultline::check

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// Waits: measures how long each party waits for writes, reads and commits in each partition. While
+// records still trickle in, a wait is the age of the oldest one. model/stalls adds the causes.
+// It must receive each event after Parties and SentRecords, and before Receipts.
+#pragma once
+
+#include <array>
+#include <deque>
+#include <map>
+#include <set>
+
+#include "model/harm/receipts.h"
+#include "model/harm/timeline.h"
+#include "model/harm/wait.h"
+
+namespace faultline::check {
+
+struct WaitCounts {
+  std::vector<Wait> waits;
+  std::map<std::string, Silences> silences;  // by client; the members of a group share theirs
+  // Records that readers have left while they were far behind, by the first client of each party.
+  std::map<std::string, uint64_t> left_unread;
+  int64_t lag_max_ns = 0;  // between the ack of a record and its read
+  // What the traffic of programs cannot show, by client.
+  std::map<std::string, int64_t> unsure_reads_ns;  // it has stopped to fetch, or waits for so long
+  std::map<size_t, std::vector<Silence>> seen_writes;  // by line: its waits of a second or more
+};
+
+class Waits {
+ public:
+  // A time in which the oldest waiting record of a line was always old.
+  struct Backlog {
+    int64_t began_ns = 0;
+    int64_t from_ns = 0;
+    int64_t age_ns = 0;      // the greatest, of a record that waited since from_ns
+    int64_t stalled_ns = 0;  // the longest wait without any progress meanwhile
+    int64_t inherited = 0;   // records from before its readers had started
+  };
+  // How regularly a program sends to a partition.
+  struct Pace {
+    int64_t sends = 0;
+    int64_t first_ns = 0;
+    int64_t last_ns = 0;
+    int64_t gap_max_ns = 0;
+  };
+  // One activity of a party in one partition, or in none.
+  struct Line {
+    // Returns whether the party certainly still waits.
+    bool is_sure() const { return is_open && !is_inferred; }
+
+    const Party* party = nullptr;
+    const SeenLog* log = nullptr;
+    Activity activity = Activity::kWrites;
+    size_t number = 0;
+    bool is_inferred = false;   // its library may give up without a trace on the wire
+    bool is_open = false;       // the party has asked for something, and has had no result
+    bool is_listed = false;     // in waiting_
+    bool is_queue = false;      // a worker has received records
+    bool needs_copies = false;  // acks=all
+    bool has_expired = false;   // records seem to have expired inside the library
+    Offset position = 0;        // after the newest record that has been read
+    int64_t since_ns = -1;      // -1: it does not wait
+    int64_t sign_ns = 0;        // when it was last known to wait
+    int64_t least_ns = 0;       // the present wait is none if it is shorter
+    int64_t served_ns = 0;
+    Silence quiet{};  // a part of the present wait in which an inferred line gave no sign
+    Refusals refusals{};
+    std::multiset<int64_t> sent_ns{};  // of the pending sends
+    Pace pace{};
+    Backlog backlog{};
+    Silence longest{};
+  };
+
+  // All references must outlive this object.
+  Waits(Parties& parties, SentRecords& records, const Receipts& receipts, LeastWaits least);
+
+  void on(const Moment& moment, const TimePassed&);
+  void on(const Moment& moment, const history::ClientStarted& event);
+  void on(const Moment& moment, const history::ClientStopped& event);
+  void on(const Moment& moment, const history::ClosingBegan&) {
+    on(moment, history::ClientStopped{});
+  }
+  void on(const Moment& moment, const ClientDied&);
+  void on(const Moment& moment, const history::OperationAsked& event);
+  // write_waits.cc
+  void on(const Moment& moment, const history::SendInvoked& event);
+  void on(const Moment& moment, const history::SendAcked& event);
+  void on(const Moment& moment, const history::SendFailed&) { fail(moment, &Refusals::refused); }
+  void on(const Moment& moment, const history::SendUnknown&) { fail(moment, &Refusals::in_doubt); }
+  void on(const Moment& moment, const history::SendRefused& event);
+  void on(const Moment& moment, const history::SendRetried& event);
+  void on(const Moment& moment, const history::IdentityWanted&) { ask(coordinator_line(moment)); }
+  void on(const Moment& moment, const history::IdentityGiven&) { end(coordinator_line(moment)); }
+  void on(const Moment& moment, const history::IdentityLost&) { on(moment, ClientDied{}); }
+  void on(const Moment& moment, const history::TransactionEnding&) {
+    ask(coordinator_line(moment));
+  }
+  void on(const Moment& moment, const history::TransactionEnded&) { end(coordinator_line(moment)); }
+  void on(const Moment& moment, const history::TransactionRefused& event);
+  // read_waits.cc
+  void on(const Moment& moment, const history::GroupAssigned& event);
+  void on(const Moment& moment, const history::GroupRevoked& event);
+  void on(const Moment& moment, const history::FetchSent& event);
+  void on(const Moment& moment, const history::Polled& event);
+  void on(const Moment& moment, const history::PassedOver& event);
+  void on(const Moment& moment, const history::WorkBegan& event);
+  void on(const Moment& moment, const history::ShareReceived& event);
+  void on(const Moment& moment, const history::ShareHeard& event);
+  void on(const Moment& moment, const history::CommitSent& event);
+  void on(const Moment& moment, const history::CommitAnswered& event);
+
+  const std::deque<Line>& lines() const { return lines_; }
+  // Returns the numbers of the lines that wait, and of some that have just ended to.
+  const std::vector<size_t>& waiting() const { return waiting_; }
+  // Returns the numbers of the lines in which running programs have written.
+  const std::set<size_t>& watched() const { return watched_; }
+  // Returns how long the oldest waiting record of the line has waited.
+  int64_t age_of(const Line& line) const;
+  bool has_failed(const Party& party) const { return states_[party.number].has_failed; }
+  // Returns the longest part of this time in which no party made such progress.
+  int64_t total_ns(Activity activity, int64_t from_ns, int64_t to_ns) const;
+  const Timeline& timeline() const { return timeline_; }
+  // Returns the waits as if the run ended now. `wanted`: see SentRecords.
+  WaitCounts count(const std::vector<WantedRecords>& wanted) const;
+
+ private:
+  using ClientKey = std::pair<int32_t, uint64_t>;  // (node, entity)
+  struct PartyState {
+    std::set<ClientKey> wanting;  // those that have started and not stopped, even if they died
+    int64_t wanted_ns = 0;        // since when `wanting` has not been empty
+    bool has_failed = false;      // an error has ended its last client
+    int64_t served_ns = 0;        // its latest ack or new record
+    Silence longest;
+    std::vector<size_t> lines;
+    // How a program has committed so far.
+    int64_t uncommitted_ns = -1;  // its first read since its last commit
+    int64_t commits = 0;
+    int64_t commit_delay_ns = 0;  // the longest
+  };
+  struct LogState {
+    Offset end = 0;                                // of the records that clients have seen
+    std::vector<std::pair<Offset, int64_t>> ends;  // each value of `end`, with its time
+    bool has_readers = false;                      // those of the setup have their lines
+    std::vector<size_t> lines;
+  };
+
+  PartyState& state_of(const Party& party);
+  LogState& state_of(const SeenLog& log);
+  const ClientSetup& setup_of(const Line& line) const;
+  Line* find_line(const Party& party, Activity activity, const SeenLog* log);
+  Line& line_of(const Party& party, Activity activity, const SeenLog* log);
+  void want(const Party& party, ClientKey client);
+  void leave(const Party& party);
+
+  void begin(Line& line, int64_t since_ns);
+  void ask(Line* line);
+  void lapse(Line& line);
+  void end(Line* line, bool is_served = true);
+  void keep(const Line& line, int64_t to_ns, bool is_endless);
+  void note_progress(Activity activity);
+
+  // write_waits.cc
+  Line* coordinator_line(const Moment& moment);
+  Line* sent_line(const Moment& moment);
+  void note_pace(Line& line, int64_t sent_ns);
+  void fail(const Moment& moment, uint64_t Refusals::* count);
+  void refuse(Line& line, uint64_t Refusals::* count);
+  // read_waits.cc
+  void grow(const SeenLog& log, Offset end);
+  void cut(const SeenLog& log, Offset from);
+  void await(Line& line);
+  void read(const Moment& moment, const SeenLog& log, Offset end, int64_t work_ns = 0);
+  void expect_commit(const Party& party, const ClientSetup& client, int64_t work_ns);
+  // backlogs.cc
+  int64_t age_at(const Line& line, Offset offset) const;
+  void note_age(Line& line, int64_t age_ns);
+  void keep_backlog(Line& line, bool is_endless);
+  uint64_t close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns);
+  WaitCounts close(const std::vector<WantedRecords>& wanted) &&;
+  // silences.cc
+  void note_wait(const Line& line, bool is_served);
+  void note_silence(Line& line, bool is_served);
+  std::map<std::string, Silences> silences() const;
+
+  Parties& parties_;
+  SentRecords& records_;
+  const Receipts& receipts_;
+  const LeastWaits least_;
+  std::deque<PartyState> states_;  // by the number of the party
+  std::deque<LogState> logs_;      // by the number of the log
+  std::deque<Line> lines_;
+  IndexedMap<std::tuple<uint32_t, uint8_t, int64_t>, size_t> numbers_;  // by party, activity, log
+  std::vector<size_t> waiting_;
+  std::set<size_t> watched_;
+  // Nodes, by topic, or by assigned partition after "=".
+  std::map<std::string, std::set<int32_t>> readers_;
+  WaitCounts counts_;
+  // By activity: the latest progress of any party, and the long times without any.
+  std::array<int64_t, 3> progress_ns_{};
+  std::array<std::vector<std::pair<int64_t, int64_t>>, 3> gaps_;
+  Timeline timeline_;
+  int64_t now_ns_ = 0;
+  int64_t looked_ns_ = 0;
+};
+
+}  // namespace faultline::check
