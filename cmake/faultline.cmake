@@ -83,18 +83,22 @@ function(faultline_library name)
   target_link_libraries(${name} ${scope} ${arg_DEPS} ${arg_PUBLIC_LIBS} faultline_options)
 endfunction()
 
-# Lets the sources of `target` include the bytes of a page as page_bytes.inc. `./dev viewer` rebuilds the pages, which needs Node.
-function(faultline_embed_page target name)
-  set(page "${PROJECT_SOURCE_DIR}/analysis/web/${name}/dist/${name}.html")
-  set(bytes "${CMAKE_CURRENT_BINARY_DIR}/page_bytes.inc")
+# Lets the sources of `target` include the bytes of a file as `name`.
+function(faultline_embed target file name)
+  set(bytes "${CMAKE_CURRENT_BINARY_DIR}/${name}")
   set(embed "${PROJECT_SOURCE_DIR}/cmake/embed.cmake")
   add_custom_command(
     OUTPUT "${bytes}"
-    COMMAND ${CMAKE_COMMAND} -D "FROM=${page}" -D "TO=${bytes}" -P "${embed}"
-    DEPENDS "${page}" "${embed}"
+    COMMAND ${CMAKE_COMMAND} -D "FROM=${file}" -D "TO=${bytes}" -P "${embed}"
+    DEPENDS "${file}" "${embed}"
     VERBATIM)
   target_sources(${target} PRIVATE "${bytes}")
   target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
+endfunction()
+
+# The same for a page, as page_bytes.inc. `./dev viewer` rebuilds the pages, which needs Node.
+function(faultline_embed_page target name)
+  faultline_embed(${target} "${PROJECT_SOURCE_DIR}/analysis/web/${name}/dist/${name}.html" page_bytes.inc)
 endfunction()
 
 function(faultline_executable name)

@@ -86,6 +86,21 @@ std::expected<void, Exit> permit_brokers(scenarios::Scenario& scenario, const Co
   return {};
 }
 
+// The shipped drivers need no permission.
+std::expected<void, Exit> find_libraries(scenarios::Scenario& scenario, const Console& console) {
+  for (const scenarios::Client& client : scenario.clients) {
+    if (client.library == scenarios::ClientLibrary::kBuiltIn) continue;
+    if (scenario.host == nullptr) scenario.host = host_here(console.applications.allow_commands);
+    if (scenario.host == nullptr)
+      return refuse(console, why_no_host("a real client library (--clients, library)"));
+    const std::string why = scenario.host->why_no_library(client.library);
+    if (why.empty()) continue;
+    console.complain("faultline: " + why + "\n");
+    return std::unexpected(Exit::kNoInput);
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<std::string> program_options(const Console& console) {
@@ -94,6 +109,7 @@ std::vector<std::string> program_options(const Console& console) {
   for (const std::string& app : rights.apps) options.insert(options.end(), {"--app", app});
   for (const std::string& exit : rights.exits) options.insert(options.end(), {"--exit", exit});
   if (!rights.brokers.empty()) options.insert(options.end(), {"--brokers", rights.brokers});
+  if (!rights.clients.empty()) options.insert(options.end(), {"--clients", rights.clients});
   if (rights.allow_commands) options.emplace_back("--allow-commands");
   return options;
 }
@@ -108,8 +124,9 @@ std::string permission_for(const scenarios::Scenario& scenario) {
   const bool has_brokers = !scenario.cluster.has_own_brokers() &&
                            !scenarios::is_kafka_release(scenario.cluster.software);
   const bool has_settings = !scenarios::guarded_settings(scenario.cluster).empty();
-  return scenarios::has_applications(scenario) || has_brokers || has_settings ? " --allow-commands"
-                                                                              : "";
+  const bool has_commands =
+      std::ranges::count(scenario.clients, ClientType::kApplication, &scenarios::Client::type) > 0;
+  return has_commands || has_brokers || has_settings ? " --allow-commands" : "";
 }
 
 const scenarios::ApplicationHost* permitted_host(const Console& console) {
@@ -151,6 +168,10 @@ std::expected<std::vector<scenarios::Override>, Exit> app_overrides(const Consol
     overrides.push_back({.path = "cluster.software",
                          .value = scenarios::json_quoted(console.applications.brokers),
                          .option = "--brokers"});
+  if (!console.applications.clients.empty())
+    overrides.push_back({.path = "clients[every=simulated].library",
+                         .value = scenarios::json_quoted(console.applications.clients),
+                         .option = "--clients"});
   return overrides;
 }
 
@@ -171,6 +192,8 @@ std::expected<scenarios::Scenario, Exit> with_applications(scenarios::Scenario s
   }
   const auto permitted = permit_brokers(scenario, console);
   if (!permitted) return std::unexpected(permitted.error());
+  const auto found = find_libraries(scenario, console);
+  if (!found) return std::unexpected(found.error());
   return scenario;
 }
 

@@ -604,6 +604,10 @@ Exit run_command_line(std::span<const std::string> arguments, const Console& pro
   app.add_option("--brokers", console.applications.brokers,
                  "Software of the brokers, instead of cluster.software: kafka, kafka-4.1.0 or a "
                  "command. Simulated time; `run --on` uses real time");
+  app.add_option("--clients", console.applications.clients,
+                 "The real library that plays all producers, consumers and processors: java, "
+                 "librdkafka or kafka-python")
+      ->check(CLI::IsMember({"java", "librdkafka", "kafka-python", "built-in"}).description(""));
   app.require_subcommand(0, 1);
   app.fallthrough();
   app.footer(std::string(kFooter));

@@ -121,7 +121,8 @@ void collect_words(const CLI::App& verb, const std::string& path,
                    std::map<std::string, Names>& words) {
   words[path] = path == "faultline" ? Names{"--help", "--version"} : options_of(verb);
   if (std::ranges::count(kWithPrograms, path.substr(path.find(' ') + 1)) > 0)
-    words[path].insert(words[path].end(), {"--app", "--exit", "--allow-commands", "--brokers"});
+    words[path].insert(words[path].end(),
+                       {"--app", "--exit", "--allow-commands", "--brokers", "--clients"});
   for (const CLI::App* each : verbs_of(verb)) {
     words[path].push_back(each->get_name());
     collect_words(*each, path + " " + each->get_name(), words);
@@ -136,7 +137,8 @@ std::string idle_options_text(const CLI::App& app) {
   const std::string& name = verb.get_name();
   // A recorded run already has its programs; options only permit them.
   std::string text;
-  for (const std::string option : {"--app", "--exit", "--allow-commands", "--brokers"}) {
+  for (const std::string option :
+       {"--app", "--exit", "--allow-commands", "--brokers", "--clients"}) {
     const bool applies = name == "init" ? option == "--brokers" && verb.count("--list") == 0
                                         : std::ranges::count(kWithPrograms, name) > 0 &&
                                               (name != "replay" || option != "--exit") &&

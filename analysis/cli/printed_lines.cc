@@ -26,7 +26,7 @@ PrintedLines::PrintedLines(const scenarios::Scenario& scenario, sim::EventObserv
   if (!scenario.cluster.has_own_brokers())
     for (const scenarios::Broker& node : scenario.cluster.nodes()) add(node.id);
   for (const scenarios::Client& client : scenario.clients)
-    if (client.type == scenarios::ClientType::kApplication) add(client.id);
+    if (client.is_program()) add(client.id);
 }
 
 void PrintedLines::on_event(const sim::EventView& event) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `faultline run` runs a scenario once; `faultline replay` repeats a recorded run.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/cli/files.h"
 #include "analysis/cli/files_read.h"
@@ -22,6 +23,25 @@
 
 namespace faultline::cli {
 namespace {
+
+// Names the real libraries. Waits depend on the library, so a stall of built-in clients says for
+// which one they stand.
+std::string libraries_text(const scenarios::Scenario& scenario, const check::CheckReport& report) {
+  std::set<std::string> libraries;
+  for (const check::ClientAccount& client : report.account)
+    if (client.type != check::ClientType::kApplication)
+      libraries.insert(client.libraries.begin(), client.libraries.end());
+  const auto has_waited = [&](const scenarios::Client& client) {
+    return !client.is_program() &&
+           std::ranges::any_of(report.stalls, [&](const check::Stall& stall) {
+             return stall.members.contains(client.id);
+           });
+  };
+  std::vector<std::string> names(libraries.begin(), libraries.end());
+  if (std::ranges::any_of(scenario.clients, has_waited))
+    names.emplace_back("built-in, which stand for Java's; --clients plays a real library");
+  return names.empty() ? "" : fmt::format("  clients   {}\n", fmt::join(names, "; "));
+}
 
 Result<sim::RunFile> load_run(const std::string& path) {
   TRY_ASSIGN(const std::string bytes, read_file(path));
@@ -95,6 +115,7 @@ Exit run(const RunVerbOptions& options, const Console& console) {
     console.print(verdict_text(scenario->name, result, console));
     if (!printed.brokers().empty())
       console.print(fmt::format("  brokers   {}\n", printed.brokers()));
+    console.print(libraries_text(played, result.report));
     console.print(account_text(result.report.account, queues.list(), console));
     console.print(omissions.text(console));
     console.print(

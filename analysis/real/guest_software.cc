@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "analysis/real/class_archive.h"
+#include "analysis/real/client_drivers.h"
 #include "analysis/real/kafka_release.h"
 #include "broker/base/hash.h"
 #include "broker/runtime/child_process.h"
@@ -197,7 +198,8 @@ Result<std::string> prepare_release(std::string_view version) {
 }
 
 Result<scenarios::BrokerSoftware> find_guest_software(const std::string& software) {
-  if (!scenarios::is_kafka_release(software))
+  const bool is_driver = software.starts_with(scenarios::kDriverOf);
+  if (!is_driver && !scenarios::is_kafka_release(software))
     return scenarios::BrokerSoftware{.name = software,
                                      .words = {"/bin/sh", "-c", software},
                                      .mounts = {},
@@ -207,7 +209,12 @@ Result<scenarios::BrokerSoftware> find_guest_software(const std::string& softwar
   static std::map<std::string, Result<scenarios::BrokerSoftware>> prepared;
   auto found = prepared.find(software);
   if (found == prepared.end())
-    found = prepared.emplace(software, find_release(scenarios::kafka_version(software))).first;
+    found =
+        prepared
+            .emplace(software, is_driver ? find_driver(software.substr(scenarios::kDriverOf.size()),
+                                                       cache_folder())
+                                         : find_release(scenarios::kafka_version(software)))
+            .first;
   return found->second;
 }
 

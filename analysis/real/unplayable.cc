@@ -109,6 +109,9 @@ std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
           "clients.{}: applications run only with simulated brokers; start your program yourself "
           "for real ones",
           client.id));
+    else if (client.is_program())
+      lines.push_back(
+          fmt::format("clients.{}.library: drivers run only with simulated brokers", client.id));
   for (const scenarios::Client& client : scenario.clients)
     if (client.type == scenarios::ClientType::kStream)
       lines.push_back(

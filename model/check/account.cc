@@ -44,6 +44,28 @@ std::string consumer_json(const ClientAccount& client) {
                      client.skipped, client.read_again, client.lag_max);
 }
 
+std::string program_json(const ClientAccount& client) {
+  const auto list = [](const auto& texts) {
+    std::string json;
+    for (const std::string& text : texts) append_json_string(json += json.empty() ? "" : ",", text);
+    return json;
+  };
+  std::string parts;
+  for (const AccountPart& part : client.parts) {
+    parts += fmt::format(R"({}{{"{}":)", parts.empty() ? "" : ",",
+                         part.is_writer ? "producer" : "group");
+    append_json_string(parts, part.name);
+    append_json_string(parts += R"(,"topic":)", part.topic);
+    parts +=
+        part.is_writer
+            ? fmt::format(R"(,"sent":{},"acked":{},"lost":{}}})", part.sent, part.acked, part.lost)
+            : fmt::format(R"(,"read":{},"read_again":{}}})", part.read, part.read_again);
+  }
+  return fmt::format(R"("libraries":[{}],"unseen_ms":{},"crash":[{}],"parts":[{}],)",
+                     list(client.libraries), client.unseen_ns / 1'000'000, list(client.ends.crash),
+                     parts);
+}
+
 std::string type_json(ClientType type) {
   switch (type) {
     case ClientType::kProducer: return R"("type":"producer",)";
@@ -85,6 +107,7 @@ std::string account_json(const Account& account) {
       json += fmt::format(R"("sent_again":{},"deleted_unread":{},"ended":{},"exit_code":{},)",
                           client.sent_again, client.deleted_unread, client.ends.count,
                           client.ends.count > 0 ? std::to_string(client.ends.exit_code) : "null");
+    if (client.has_spoken || client.type == ClientType::kApplication) json += program_json(client);
     json += fmt::format(
         R"("longest_silence_ms":{},"longest_silence_at_ms":{},"partition_silences":{{{}}}}})",
         client.longest_silence.length_ns / 1'000'000, client.longest_silence.from_ns / 1'000'000,

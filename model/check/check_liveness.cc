@@ -76,6 +76,9 @@ class LivenessChecker final : public PropertyChecker {
     askers_[client].node = client.first;
     ask(moment);
   }
+  void on(const Moment& moment, const history::WorkBegan& work) {
+    work_ns_[moment.header.node] = work.duration_ns;
+  }
   void on(const Moment& moment, const history::TransactionEnding&) { ask(moment); }
   void on(const Moment& moment, const history::TransactionEnded&) { answer(moment); }
   void on(const Moment& moment, const history::ClientStopped&) { forget(moment.header.node); }
@@ -150,6 +153,9 @@ class LivenessChecker final : public PropertyChecker {
     }
   }
 
+  void on(const Moment&, const history::OperationAsked& event) {
+    is_locked_out_ |= event.what == history::OperationAsked::kLetCertificatesExpire;
+  }
   void on(const Moment& moment, const history::DiskDamaged& event) {
     if (event.why == "latent_sector_error") unreadable_.insert(moment.header.node);
   }
@@ -233,7 +239,7 @@ class LivenessChecker final : public PropertyChecker {
     count_check();
     const bool may_hang = std::ranges::any_of(
         unreadable_, [&](int32_t node) { return stopped_.contains(node); });  // see is_excused()
-    if (!excuses("damaged-disk", may_hang))
+    if (!excuses("damaged-disk", may_hang) && !excuses("error-demanded", is_locked_out_))
       report(asker.node,
              {.subject = {.name = "transactional.id " + asker.id},
               .since_ns = asker.since_ns,
@@ -282,11 +288,22 @@ class LivenessChecker final : public PropertyChecker {
     });
   }
 
+  // Returns whether the send failed in a transaction whose work takes longer than the producer's
+  // transaction.timeout.ms, so that the coordinator has to abort it.
+  bool has_overworked(const Send& send) const {
+    const int32_t node = send.invoked.header.node;
+    const auto timeout = bounds().transaction_timeouts_ns.find(node);
+    return send.outcome != SendOutcome::kAcked && send.outcome != SendOutcome::kPending &&
+           timeout != bounds().transaction_timeouts_ns.end() && work_ns_.contains(node) &&
+           work_ns_.at(node) > timeout->second;
+  }
+
   void judge(const Moment& moment, const Line& line, const Send& send) {
     if (is_excused(moment, *line.log)) return;
     const auto is_its_error = [&](const std::string& each) { return send.error.contains(each); };
     if (excuses("error-demanded", std::ranges::any_of(bounds().demanded_errors, is_its_error)))
       return;
+    if (excuses("error-demanded", has_overworked(send))) return;
     if (send.outcome == SendOutcome::kFailed && excuses("rival-producer", has_rivals(send))) return;
     const auto is_forgotten = [&](const auto& id) {
       return id.second.contains(send.invoked.header.node) &&
@@ -336,7 +353,9 @@ class LivenessChecker final : public PropertyChecker {
   IndexedMap<TopicPartition, const PartitionHistory*> acked_;
   const PartitionHistory* last_acked_ = nullptr;
   std::map<TopicPartition, bool> read_;
-  std::map<int32_t, Waited> waited_;  // by client
+  std::map<int32_t, int64_t> work_ns_;  // of its latest poll, by client
+  bool is_locked_out_ = false;          // certificates have expired
+  std::map<int32_t, Waited> waited_;    // by client
 };
 
 }  // namespace

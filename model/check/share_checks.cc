@@ -25,6 +25,7 @@ void ShareChecks::on(const Moment& moment, const history::ShareBegan& event) {
       queues_.try_emplace({event.group, {event.topic, event.partition}}, Queue{});
   Queue& queue = place->second;
   if (is_new) queue.start = event.start;
+  if (std::exchange(queue.may_start_again, false)) queue.restart = event.start;
   queue.deliveries_max = bounds().deliveries_max.value_or(event.deliveries_max);
   queue.lock_ns = bounds().lock_ns.value_or(event.lock_ms * 1'000'000);
   ++queue.leaders;
@@ -177,10 +178,12 @@ void ShareChecks::on(const Moment& moment, const history::NodeStarted&) {
 // A leader notices a loss of its progress only when it reads that again.
 void ShareChecks::on(const Moment& moment, const RecordsLost& lost) {
   if (lost.partition.topic == kShareStateTopic)
-    for (auto& [place, queue] : queues_)
+    for (auto& [place, queue] : queues_) {
+      queue.may_start_again = true;
       if (!queue.records.empty())
         queue.loss = {Excuse::kLostOffsets,  place.first,  moment.header.id,
                       moment.header.time_ns, Excuse::kAny, queue.records.rbegin()->first + 1};
+    }
   acked_.erase(lost.partition);
 }
 
@@ -230,7 +233,7 @@ void ShareChecks::judge_end(const Moment& moment, const Place& place, const Queu
     ends_.count_check();
     const auto record = queue.records.find(offset);
     const bool is_over = record != queue.records.end() && !record->second.outcome.empty();
-    if (is_over) continue;
+    if (is_over || ends_.excuses("internal-records-lost", offset < queue.restart)) continue;
     const bool is_next = queue.records.lower_bound(offset) == queue.records.end() ||
                          (record != queue.records.end() && !record->second.holder.empty());
     if (ends_.excuses("client-held-back", has_backlog && is_next)) continue;

@@ -58,6 +58,9 @@ class ShareChecks final : public Checker {
     std::optional<Excuse>
         loss;          // of its progress; the amount is the end of what was delivered then
     Offset start = 0;  // where the group began to read
+    // A leader that finds no progress starts again where share.auto.offset.reset says.
+    bool may_start_again = false;
+    Offset restart = 0;
     int deliveries_max = 0;
     int64_t lock_ns = 0;   // a worker loses a record after this time
     int leaders = 0;       // each may have forgotten one delivery of each record

@@ -42,7 +42,9 @@ void Waits::note_age(Line& line, int64_t age_ns) {
 // working off.
 void Waits::keep_backlog(Line& line, bool is_endless) {
   if (line.backlog.age_ns == 0) return;
-  const Backlog backlog = std::exchange(line.backlog, {});
+  Backlog backlog = std::exchange(line.backlog, {});
+  if (line.since_ns >= 0)
+    backlog.stalled_ns = std::max(backlog.stalled_ns, now_ns_ - line.since_ns);
   if (backlog.age_ns < (line.activity == Activity::kReads ? least_.lag_ns : least_.write_ns) ||
       backlog.age_ns <= backlog.stalled_ns + backlog.stalled_ns / 4)
     return;
@@ -62,6 +64,13 @@ void Waits::keep_backlog(Line& line, bool is_endless) {
 uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns) {
   age_ns = 0;
   if (state_of(*line.party).wanting.empty()) return 0;
+  // A program that has just committed far behind its fetches has not processed the rest.
+  if (line.committed >= 0 && now_ns_ - line.committed_ns < kStallMinNs &&
+      age_at(line, line.committed) >= 2 * kStallMinNs) {
+    const auto first = std::ranges::lower_bound(wanted, line.committed, {}, &WantedRecord::offset);
+    if (first != wanted.end()) age_ns = age_at(line, first->offset) - (now_ns_ - line.committed_ns);
+    return static_cast<uint64_t>(wanted.end() - first);
+  }
   const auto next = std::ranges::lower_bound(wanted, line.position, {}, &WantedRecord::offset);
   if (next == wanted.end() || next->offset >= logs_[line.log->number].end) line.since_ns = -1;
   if (line.since_ns >= 0 && line.is_inferred) {

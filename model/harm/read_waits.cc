@@ -54,7 +54,7 @@ void Waits::read(const Moment& moment, const SeenLog& log, Offset end, int64_t w
   Line* const line = party == nullptr ? nullptr : find_line(*party, Activity::kReads, &log);
   if (line == nullptr) return;
   if (end > line->position) {
-    if (line->since_ns >= 0) note_age(*line, age_of(*line));
+    if (line->since_ns >= 0 && line->committed < 0) note_age(*line, age_of(*line));
     line->position = end;
     this->end(line);
     note_progress(Activity::kReads);
@@ -186,10 +186,25 @@ void Waits::expect_commit(const Party& party, const ClientSetup& client, int64_t
   line.is_open = true;
 }
 
-void Waits::on(const Moment& moment, const history::CommitSent&) {
+// librdkafka fetches far ahead of its program. Only a commit shows how old the next record is.
+void Waits::note_processed(const Party& party, const history::GroupOffset& offset) {
+  Line* const line =
+      find_line(party, Activity::kReads, &records_.log(offset.topic, offset.partition));
+  if (line == nullptr || line->is_inferred) return;
+  const int64_t age_ns = offset.offset < line->position ? age_at(*line, offset.offset) : 0;
+  const bool is_ahead = age_ns >= least_.lag_ns / 4;
+  if (is_ahead || line->committed >= 0) note_age(*line, age_ns);
+  line->was_ahead |= is_ahead;
+  line->committed = is_ahead ? offset.offset : -1;
+  line->committed_ns = now_ns_;
+}
+
+void Waits::on(const Moment& moment, const history::CommitSent& event) {
   const Party* const party = parties_.reader_of(moment);
   if (party == nullptr) return;
   Line& line = line_of(*party, Activity::kCommits, nullptr);
+  if (parties_.setup_of(moment)->is_program)
+    for (const history::GroupOffset& each : event.offsets) note_processed(*party, each);
   PartyState& state = state_of(*party);
   const int64_t delay_ns = now_ns_ - std::exchange(state.uncommitted_ns, -1);
   const bool is_late = line.since_ns >= 0 && now_ns_ - line.since_ns >= kStallMinNs;

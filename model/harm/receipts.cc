@@ -14,7 +14,12 @@ Receipts::Progress* Receipts::progress_of(const Moment& moment, const std::strin
   if (party == nullptr) return nullptr;
   const SeenLog& log = records_.log(topic, partition);
   Progress& progress = progress_[{party->number, log.number}];
-  progress.log = &log;
+  if (progress.log == nullptr) {
+    const ClientSetup& setup = *parties_.setup_of(moment);
+    progress.party = party;
+    progress.log = &log;
+    progress.is_input = !setup.is_member || !setup.topics.empty();
+  }
   return &progress;
 }
 
@@ -48,9 +53,16 @@ void Receipts::receive(const Moment& moment, Progress& progress,
                .reader = static_cast<uint16_t>(moment.header.node)};
   if (receipt.times < UINT8_MAX) ++receipt.times;
   progress.reader = moment.header.node;
+  progress.end = std::max(progress.end, next_offset(record.offset));
 }
 
 // --- consumers ---
+
+void Receipts::on(const Moment& moment, const history::GroupAssigned& event) {
+  for (const history::GroupPartition& each : event.partitions)
+    if (Progress* const progress = progress_of(moment, each.topic, each.partition))
+      progress->is_input = true;
+}
 
 void Receipts::on(const Moment& moment, const history::PositionReset& event) {
   Progress* const progress = progress_of(moment, event.topic, event.partition);
@@ -101,7 +113,7 @@ void Receipts::on(const Moment& moment, const history::RecordsDropped& event) {
   ReadCounts& counts = clients_[moment.header.node].counts;
   int64_t left = event.count;
   counts.read -= std::min(counts.read, static_cast<uint64_t>(std::max<int64_t>(0, left)));
-  for (Offset offset = event.offset; left > 0 && offset < progress->position; ++offset) {
+  for (Offset offset = event.offset; left > 0 && offset < progress->end; ++offset) {
     if (progress->receipts.at(offset).times == 0) continue;
     --left;
     if (--progress->receipts[offset].times > 0 && counts.read_again > 0) --counts.read_again;
@@ -151,6 +163,9 @@ void Receipts::on(const Moment& moment, const history::ShareHeard& event) {
 void Receipts::count_gaps(const Progress& progress, const WantedRecords& wanted, int64_t end_ns,
                           std::map<int32_t, ReadCounts>& counts) const {
   int32_t reader = progress.reader;
+  const bool has_workers = std::ranges::any_of(progress.party->clients, [&](int32_t node) {
+    return clients_.contains(node) && clients_.at(node).is_at_work;
+  });
   bool is_passed = false;  // the party has received a later record
   for (const WantedRecord& record : std::views::reverse(wanted)) {
     const Receipt receipt = progress.receipts.at(record.offset);
@@ -161,7 +176,10 @@ void Receipts::count_gaps(const Progress& progress, const WantedRecords& wanted,
     if (progress.is_queue && end_ns - record.acked_ns < kStallMinNs) continue;
     if (is_received && progress.is_queue && !receipt.is_finished) {
       ReadCounts& own = counts[reader];
-      ++(receipt.is_last ? own.given_up : record.is_deleted ? own.skipped : own.unfinished);
+      if (receipt.is_last)
+        ++own.given_up;
+      else if (has_workers)
+        ++(record.is_deleted ? own.skipped : own.unfinished);
     }
     if (is_received || receipt.is_passed || (!is_passed && record.offset >= progress.position))
       continue;
@@ -181,7 +199,7 @@ std::map<int32_t, ReadCounts> Receipts::count(const std::vector<WantedRecords>& 
   }
   for (const auto& [key, progress] : progress_) {
     const WantedRecords& records = wanted[progress.log->number];
-    if (progress.position < 0 || records.empty()) continue;
+    if (progress.position < 0 || !progress.is_input || records.empty()) continue;
     count_gaps(progress, records, end_ns, counts);
     const Offset lag = next_offset(records.back().offset) - progress.position;
     uint64_t& lag_max = counts[progress.reader].lag_max;

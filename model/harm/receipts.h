@@ -50,6 +50,7 @@ class Receipts {
   void on(const Moment& moment, const history::ClientStarted&);
   void on(const Moment& moment, const history::ClientStopped&) { rest(moment); }
   void on(const Moment& moment, const ClientDied&) { rest(moment); }
+  void on(const Moment& moment, const history::GroupAssigned& event);
   void on(const Moment& moment, const history::PositionReset& event);
   void on(const Moment& moment, const history::Polled& event);
   void on(const Moment& moment, const history::PassedOver& event);
@@ -72,14 +73,17 @@ class Receipts {
   };
   // The progress of a party in one partition.
   struct Progress {
+    const Party* party = nullptr;
     const SeenLog* log = nullptr;
     ByOffset<Receipt> receipts;
     Offset position = -1;  // offset of the next record
     int32_t reader = -1;   // the node at this position
+    Offset end = 0;        // after the highest offset that it has received
     Offset begin = 0;      // where it first started to read
     // Records below `begin` count as skipped only if they were acked after this time.
     int64_t known_ns = 0;
     bool is_queue = false;
+    bool is_input = false;  // false: a stream reads it only to restore its state
   };
 
   // Returns null if the event is not from a client of the scenario.

@@ -58,10 +58,13 @@ class Waits {
     bool is_queue = false;      // a worker has received records
     bool needs_copies = false;  // acks=all
     bool has_expired = false;   // records seem to have expired inside the library
-    Offset position = 0;        // after the newest record that has been read
-    int64_t since_ns = -1;      // -1: it does not wait
-    int64_t sign_ns = 0;        // when it was last known to wait
-    int64_t least_ns = 0;       // the present wait is none if it is shorter
+    bool was_ahead = false;     // its commits have shown that fetched records waited in the library
+    Offset committed = -1;      // by a program; only while such records wait
+    int64_t committed_ns = 0;
+    Offset position = 0;    // after the newest record that has been read
+    int64_t since_ns = -1;  // -1: it does not wait
+    int64_t sign_ns = 0;    // when it was last known to wait
+    int64_t least_ns = 0;   // the present wait is none if it is shorter
     int64_t served_ns = 0;
     Silence quiet{};  // a part of the present wait in which an inferred line gave no sign
     Refusals refusals{};
@@ -116,6 +119,7 @@ class Waits {
   const std::set<size_t>& watched() const { return watched_; }
   // Returns how long the oldest waiting record of the line has waited.
   int64_t age_of(const Line& line) const;
+  int64_t age_at(const Line& line, Offset offset) const;  // the same for one record of a reader
   bool has_failed(const Party& party) const { return states_[party.number].has_failed; }
   // Returns the longest part of this time in which no party made such progress.
   int64_t total_ns(Activity activity, int64_t from_ns, int64_t to_ns) const;
@@ -170,9 +174,9 @@ class Waits {
   void cut(const SeenLog& log, Offset from);
   void await(Line& line);
   void read(const Moment& moment, const SeenLog& log, Offset end, int64_t work_ns = 0);
+  void note_processed(const Party& party, const history::GroupOffset& offset);
   void expect_commit(const Party& party, const ClientSetup& client, int64_t work_ns);
   // backlogs.cc
-  int64_t age_at(const Line& line, Offset offset) const;
   void note_age(Line& line, int64_t age_ns);
   void keep_backlog(Line& line, bool is_endless);
   uint64_t close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns);

@@ -148,7 +148,23 @@ void ClientCauses::deny(const EventHeader& event, int32_t client, std::string te
   denials_[client] = {event.time_ns, {Cause::kDenied, std::move(text), {}, event.id}};
 }
 
+void ClientCauses::miss(const EventHeader& event, const std::string& topic,
+                        const std::string& why) {
+  missing_[topic] = {event.time_ns,
+                     {Cause::kNoCoordinator,
+                      fmt::format("{} could not be created: {}", topic, why),
+                      {},
+                      event.id}};
+}
+
 // --- causes ---
+
+Cause ClientCauses::of_missing(std::string_view topic) const {
+  const auto found = missing_.find(topic);
+  const bool is_recent =
+      found != missing_.end() && now_ns_ <= found->second.first + bounds().service.ns();
+  return is_recent ? found->second.second : Cause{};
+}
 
 Cause ClientCauses::of_writes(const Waiting& waiting) const {
   const int32_t client = waiting.clients.front();
@@ -163,6 +179,7 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
   if (waiting.partition != nullptr && now_ns_ - waiting.since_ns <= setup.linger_ns)
     return client_waits(client, "a fuller batch", "linger.ms", setup.linger_ns);
   Cause cause = of_connections(waiting, client);
+  if (!cause && !id.empty()) cause = of_missing(kTransactionsTopic);
   if (!cause && !id.empty()) cause = of_silent_coordinator(waiting, kTransactionsTopic, id, client);
   if (cause || !waiting.needs_copies) return cause;
   const history::PartitionDecided& decided = waiting.partition->decided;
@@ -247,6 +264,7 @@ Cause ClientCauses::of_coordinator(const Waiting& waiting) const {
         waiting.group.empty() ? setup_.clients.at(node).group : waiting.group;
     if (!member(node).is_running || group.empty()) continue;
     if (Cause cause = causes_.of_coordinator(kOffsetsTopic, group, node)) return cause;
+    if (Cause cause = of_missing(kOffsetsTopic)) return cause;
     const auto denial = denials_.find(node);
     if (denial != denials_.end() && now_ns_ <= denial->second.first + bounds().service.ns())
       return denial->second.second;
@@ -310,6 +328,9 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
   if (std::ranges::any_of(waiting.clients, [&](int32_t node) { return member(node).is_joining; }))
     return {Cause::kRebalance, "the group was rebalancing"};
   if (waiting.partition == nullptr) return {};
+  if (Cause cause =
+          member(reader).transactional_id.empty() ? Cause{} : of_missing(kTransactionsTopic))
+    return cause;
   const ClientSetup& setup = setup_.clients.at(reader);
   const auto created_ns = [](const PartitionState& each) {
     return each.epochs.empty() ? 0 : each.epochs.begin()->second.since_ns;
@@ -325,6 +346,9 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
 Cause ClientCauses::of_reader(const Waiting& waiting, int32_t reader) const {
   const ClientSetup& setup = setup_.clients.at(reader);
   const PartitionState& partition = *waiting.partition;
+  if (setup.deliveries_max > 0)
+    for (const std::string_view topic : {kShareStateTopic, kOffsetsTopic})
+      if (Cause cause = of_missing(topic)) return cause;
   if (setup.needs_commit && waiting.position == 0)
     return {Cause::kDenied, setup.name + " had no committed offset, and auto.offset.reset is none",
             "auto.offset.reset"};

@@ -47,6 +47,8 @@ class ClientCauses : public ClusterReader {
   void on(const Moment& moment, const history::FetchSent& event);
   // Notes that a broker has rejected a login or a request of this client, or of an unknown one.
   void deny(const EventHeader& event, int32_t client, std::string text);
+  // Notes that a broker has failed to create an internal topic.
+  void miss(const EventHeader& event, const std::string& topic, const std::string& why);
 
   Cause of_writes(const Waiting& waiting) const;
   Cause of_reads(const Waiting& waiting) const;
@@ -82,6 +84,7 @@ class ClientCauses : public ClusterReader {
   Cause with_setting(Cause cause, int32_t node, std::string_view meaning, int64_t known_ns) const;
   Cause client_waits(int32_t node, std::string_view what, std::string_view meaning,
                      int64_t known_ns) const;
+  Cause of_missing(std::string_view topic) const;
   Cause of_coordinator(const Waiting& waiting) const;
   Cause of_silent_coordinator(const Waiting& waiting, std::string_view topic,
                               const std::string& key, int32_t client) const;
@@ -97,6 +100,7 @@ class ClientCauses : public ClusterReader {
   const OpenTransactions& transactions_;
   IndexedMap<int32_t, Member> members_;                   // all clients, by node
   std::map<int32_t, std::pair<int64_t, Cause>> denials_;  // the latest with its time, by client
+  std::map<std::string, std::pair<int64_t, Cause>, std::less<>> missing_;  // the same, by topic
   int64_t now_ns_ = 0;
 };
 

@@ -35,7 +35,10 @@ std::vector<Cause> main_causes(const std::vector<Cause>& all) {
   }
   std::ranges::sort(causes, std::greater(),
                     [](const Cause& each) { return std::pair(each.length_ns, each.kind); });
-  while (causes.size() > 1 && causes.back().length_ns < kStallMinNs) causes.pop_back();
+  // If most is unexplained, the longest known cause stays, too.
+  const size_t least = causes.front() ? 1 : 2;
+  while (causes.size() > least && causes.back().length_ns < kStallMinNs) causes.pop_back();
+  if (causes.size() > 1 && causes.back().length_ns < kSecondNs) causes.pop_back();
   return causes;
 }
 
@@ -172,6 +175,12 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
       known->length_ns += length_ns;
       left_ns -= length_ns;
     }
+  if (const Line& line = waits_.lines()[wait.line]; is_backlog && line.was_ahead && left_ns > 0)
+    causes.push_back(
+        {.kind = Cause::kSlowReader,
+         .text = line.party->name +
+                 " had fetched the records, but its commits show that it processed them late",
+         .length_ns = std::exchange(left_ns, 0)});
   if (left_ns > 0 || causes.empty()) causes.push_back({.length_ns = left_ns});
   return main_causes(causes);
 }
@@ -262,25 +271,51 @@ void StallFinder::on(const Moment&, const history::ShareBegan& event) {
   locks_ns_[event.group] = event.lock_ms * 1'000'000;
 }
 
+const Waits::Line* StallFinder::queue_line(const std::string& group,
+                                           const TopicPartition& partition) const {
+  const auto found = std::ranges::find_if(waits_.lines(), [&](const Line& line) {
+    return line.is_queue && line.party->group == group && line.log->name == partition;
+  });
+  return found == waits_.lines().end() ? nullptr : &*found;
+}
+
 void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
   if (event.reason != history::kShareTimeout) return;
+  const Line* const line = queue_line(event.group, {event.topic, event.partition});
+  if (line == nullptr) return;
+  constexpr std::string_view kSetting = "group.share.record.lock.duration.ms";
   const int64_t lock_ns = locks_ns_[event.group];
-  for (const Line& line : waits_.lines()) {
-    if (!line.is_queue || line.party->group != event.group ||
-        line.log->name != TopicPartition{event.topic, event.partition})
-      continue;
-    constexpr std::string_view kSetting = "group.share.record.lock.duration.ms";
-    std::vector<Span>& spans = pasts_[line.number].spans;
-    if (!spans.empty() && spans.back().cause.setting == kSetting && spans.back().to_ns == now_ns_)
-      return;
-    spans.push_back({now_ns_ - lock_ns,
-                     now_ns_,
-                     lock_ns,
-                     {Cause::kDeadMember,
-                      fmt::format("a worker did not finish its records, and kept them for {} ({})",
-                                  kSetting, length_text(lock_ns)),
-                      kSetting, moment.header.id}});
-  }
+  pasts_[line->number].spans.push_back(
+      {now_ns_ - lock_ns,
+       now_ns_,
+       lock_ns,
+       {Cause::kDeadMember,
+        fmt::format("a worker did not finish its records, and kept them for {} ({})", kSetting,
+                    length_text(lock_ns)),
+        kSetting, moment.header.id}});
+}
+
+void StallFinder::on(const Moment& moment, const history::ShareReceived& event) {
+  const auto worker = setup_.clients.find(moment.header.node);
+  if (event.deliveries < 2 || event.records.empty() || worker == setup_.clients.end()) return;
+  const Line* const line = queue_line(worker->second.group, {event.topic, event.partition});
+  const int64_t age_ns = line == nullptr ? 0 : waits_.age_at(*line, event.records.front().offset);
+  if (age_ns < kSecondNs) return;
+  pasts_[line->number].spans.push_back(
+      {now_ns_ - age_ns,
+       now_ns_,
+       age_ns,
+       {Cause::kDeadMember,
+        "the records had been delivered before, and no worker had finished them",
+        {},
+        moment.header.id}});
+}
+
+// These errors do not go away with a retry.
+void StallFinder::on(const Moment& moment, const history::CommitAnswered& event) {
+  if (event.error.contains("AUTH") || event.error.starts_with("UNKNOWN_MEMBER") ||
+      event.error.contains("TOO_LARGE"))
+    causes_.deny(moment.header, moment.header.node, "its commits were rejected: " + event.error);
 }
 
 void StallFinder::on(const Moment& moment, const history::FaultInjected& event) {

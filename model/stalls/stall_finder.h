@@ -22,6 +22,8 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const history::SendFailed& event) { reject(moment, event.error); }
   void on(const Moment& moment, const history::SendUnknown& event) { reject(moment, event.error); }
   void on(const Moment& moment, const history::SendRefused& event) { reject(moment, event.error); }
+  void on(const Moment& moment, const history::CommitAnswered& event);
+  void on(const Moment& moment, const history::ShareReceived& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::WatermarkMoved& event);
   void on(const Moment& moment, const history::ShareBegan& event);
@@ -54,6 +56,7 @@ class StallFinder : public ClusterReader {
   };
 
   void reject(const Moment& moment, std::string_view error);
+  const Line* queue_line(const std::string& group, const TopicPartition& partition) const;
   Cause cause_of(const Line& line);
   void publish(const Moment& moment, const Line& line, const Cause& cause, int64_t length_ns) const;
   void note(const Line& line, Cause cause, int64_t before_ns);

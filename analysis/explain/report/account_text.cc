@@ -87,6 +87,27 @@ std::string partition_text(const check::ClientAccount& client) {
   return text;
 }
 
+// Lists the producers and groups of a program, if it has several of either.
+std::string parts_text(const check::ClientAccount& client) {
+  constexpr size_t kPartsShown = 6;
+  const auto writers = std::ranges::count(client.parts, true, &check::AccountPart::is_writer);
+  std::vector<std::string> texts;
+  for (const check::AccountPart& part : client.parts) {
+    if ((part.is_writer ? writers : std::ssize(client.parts) - writers) < 2) continue;
+    texts.push_back(part.is_writer
+                        ? fmt::format("{} to {}: {} acked, {} lost", part.name, part.topic,
+                                      grouped(part.acked), grouped(part.lost))
+                        : fmt::format("{} from {}: {} read, {} again",
+                                      part.name.empty() ? "no group" : "group " + part.name,
+                                      part.topic, grouped(part.read), grouped(part.read_again)));
+  }
+  std::string text;
+  for (const std::string& each : texts | std::views::take(kPartsShown)) text += "; " + each;
+  return texts.size() > kPartsShown
+             ? text + fmt::format("; {} more in --json", texts.size() - kPartsShown)
+             : text;
+}
+
 void add_client(const check::ClientAccount& one, check::ClientAccount& sum) {
   using Client = check::ClientAccount;
   for (const auto count :
@@ -123,7 +144,7 @@ std::string account_line(const check::ClientAccount& client) {
     text += (text.empty() ? "" : "; ") + consumer_line(client);
   text =
       text.empty() ? "sent and read nothing" : text + "; " + silence_text(client.longest_silence);
-  text += partition_text(client) + ends_text(client.ends);
+  text += partition_text(client) + parts_text(client) + ends_text(client.ends);
   // Not a failure if it is a service. A test program that hangs must not pass unnoticed.
   const bool still_runs = is_application && client.ends.count == 0;
   return text + (still_runs ? "; still running at the end" : "");

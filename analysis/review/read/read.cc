@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/review/read/sources.h"
+#include "model/stalls/libraries.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/encoding.h"
 
@@ -134,6 +135,18 @@ Result<> check_transactions(const Client& client, const Deployment& deployment) 
                  "transaction.max.timeout.ms");
 }
 
+// Returns for which library the simulated clients stand, and names one whose settings a file has.
+std::string library_assumed(const Deployment& deployment) {
+  const std::string assumed = "clients wait like Java's";
+  for (const Client& client : deployment.clients)
+    for (const check::Library& library : check::libraries())
+      for (const check::Library::Setting& each : library.settings)
+        if (each.name != each.meaning && client.config.contains(std::string(each.name)))
+          return fmt::format("{}, although {} has {} of {} (`run --clients {}` plays that)",
+                             assumed, client.file, each.name, library.id, library.id);
+  return assumed;
+}
+
 Result<Deployment> finish(Sources& sources, Deployment deployment) {
   std::erase_if(deployment.nodes, [](const Node& node) { return !node.is_broker && !node.votes; });
   if (std::ranges::none_of(deployment.nodes, &Node::is_broker))
@@ -157,6 +170,7 @@ Result<Deployment> finish(Sources& sources, Deployment deployment) {
     if (!sources.given("acks"))
       deployment.assumed.emplace_back("acks=all, as no file describes a producer");
   }
+  deployment.assumed.push_back(library_assumed(deployment));
   for (Client& client : deployment.clients)
     TRY(keep_played(sources,
                     scenarios::client_config_defs(client.writes ? scenarios::ClientType::kProducer

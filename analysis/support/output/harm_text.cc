@@ -74,6 +74,13 @@ void add_causes(const Headline& headline, const ClientAccount& client,
     add("a producer without enable.idempotence repeated a request",
         client.doubled - client.doubled_idempotent);
     add("the program or its library sent the same key and value again", client.sent_again);
+  } else if (headline.count == &Harm::processed_twice) {
+    const check::PropertyResult* const once = report.property("St2");
+    if (once != nullptr && once->violations > 0)
+      add(fmt::format("\"{}\" was broken", once->property.name), rest);
+    if (once != nullptr && once->permitted > 0)
+      add("a stream with processing.guarantee=at_least_once read them again",
+          std::min(rest, once->permitted));
   } else if (headline.count == &Harm::never_processed) {
     add("the reader skipped them: see `faultline why --symptom skipped`", client.skipped);
     add("the queue gave them up after group.share.delivery.count.limit deliveries",
@@ -82,9 +89,34 @@ void add_causes(const Headline& headline, const ClientAccount& client,
       add(fmt::format("the reads were still behind at the end: {}", title_of(stall->cause().kind)),
           rest);
   } else if (headline.count == &Harm::clients_ended) {
-    add(client.ended_with, rest);
+    const std::vector<std::string>& crash = client.ends.crash;
+    add(crash.empty() ? client.ended_with
+                      : fmt::format("{}: {}", client.ended_with, fmt::join(crash, "; ")),
+        rest);
   }
   add(checkers_cause(headline, report), rest);
+}
+
+void add_unseen(const check::CheckReport& report, OutcomeLines& lines) {
+  std::vector<std::string> clients;
+  int64_t longest_ns = 0;
+  bool has_own_program = false;  // a driver counts its refused records itself
+  for (const ClientAccount& client : report.account) {
+    if (client.unseen_ns < check::kStallMinNs) continue;
+    clients.push_back(client.name);
+    longest_ns = std::max(longest_ns, client.unseen_ns);
+    has_own_program |= client.type == check::ClientType::kApplication;
+  }
+  if (clients.empty()) return;
+  lines.push_back(
+      {"UNSEEN",
+       fmt::format("the waits {}of {} are lower bounds",
+                   has_own_program ? "and refused records " : "", check::list_text(clients)),
+       Mood::kWarning});
+  lines.push_back(
+      {"because", fmt::format("a partition was unavailable for {}, and the wire does not show "
+                              "records that expire inside a library",
+                              check::length_text(longest_ns))});
 }
 
 }  // namespace
@@ -114,6 +146,7 @@ OutcomeLines harm_lines(const check::CheckReport& report) {
                      Mood::kWarning});
     lines.push_back({"because", fmt::format("{}", fmt::join(parts, "; "))});
   }
+  add_unseen(report, lines);
   return lines;
 }
 

@@ -24,7 +24,7 @@ OutcomeLine never_stalled() {
 }
 
 std::string advice_text(const Stall& stall) {
-  std::string text = stall.advice.empty() ? "" : stall.advice + ":";
+  std::string text = stall.advice + (stall.advice.empty() || stall.sets.empty() ? "" : ":");
   for (const std::string& set : stall.sets)
     text += (text.empty() ? "--set " : " --set ") + shell_quoted(set);
   return text;
@@ -119,7 +119,7 @@ OutcomeLines stall_lines(const check::CheckReport& report) {
       text += fmt::format("; {} more with other causes", rest.size());
     lines.push_back({kStalled, text, mood});
     lines.push_back({"because", cause_text(worst)});
-    if (shown == 0 && !worst.sets.empty()) lines.push_back({"try", advice_text(worst)});
+    if (shown == 0 && !advice_text(worst).empty()) lines.push_back({"try", advice_text(worst)});
   }
   return lines;
 }

@@ -14,24 +14,35 @@
 #include "scenarios/harness/guest/wire_tap.h"
 #include "scenarios/harness/guest/wire_transactions.h"
 #include "scenarios/harness/run/working_time.h"
+#include "scenarios/harness/schema/config.h"
 #include "sim/guest/guest_program.h"
 
 namespace faultline::scenarios {
 namespace {
 
+constexpr int kTerminated = 128 + 15;
 constexpr uint64_t kProgram = 0;  // the process itself; its Kafka clients are numbered from 1
+
+bool is_driver(const Client& client) { return client.type != ClientType::kApplication; }
+
+Duration delivery_timeout_of(const Client& client) {
+  return client.type == ClientType::kProducer
+             ? milliseconds(client_integer(client, "delivery.timeout.ms"))
+             : client.delivery_timeout;
+}
 
 class ApplicationObserver final : public guest::GuestObserver {
  public:
   ApplicationObserver(Env& env, const Client& client, const guest::Options& options,
-                      ApplicationLife& life, RunSignals& signals)
+                      ApplicationLife& life, RunSignals& signals, const WorkingTime& time)
       : probe_(env.probe),
+        time_(time),
         client_(client),
         life_(life),
         signals_(signals),
         names_(&env.probe),
         transactions_(env.probe, names_),
-        sends_(env.probe, env.clock, names_, life.sent, client.delivery_timeout),
+        sends_(env.probe, env.clock, names_, life.sent, delivery_timeout_of(client)),
         groups_(env.probe, names_),
         commits_(env.probe, names_),
         reads_(env.probe, names_),
@@ -55,15 +66,20 @@ class ApplicationObserver final : public guest::GuestObserver {
   bool is_halted() const override { return effects_.is_halted(); }
   bool ended(int exit_code) override {
     tap_.end();
-    signals_.producers_running.erase(client_.id);
     life_.has_ended = exit_code == 0 || life_.has_to_end;
-    if (life_.has_ended)
+    // Like a built-in client, a driver ends for good only at its stop time or with an error.
+    const bool is_interrupted =
+        is_driver(client_) && !time_.is_due() && (exit_code == 0 || exit_code == kTerminated);
+    if (is_driver(client_)) life_.has_ended = !is_interrupted;
+    if (!is_interrupted) signals_.producers_running.erase(client_.id);
+    if (life_.has_ended || is_interrupted)
       emit(probe_, kProgram, history::ClientStopped{.reason = "its program has ended"});
     return !life_.has_ended;
   }
 
  private:
   Probe& probe_;
+  const WorkingTime& time_;
   const Client& client_;
   ApplicationLife& life_;
   RunSignals& signals_;
@@ -83,18 +99,28 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
                      RunSignals& signals)
       : FolderDisk(env, life.cluster->disk, /*can_fail=*/true),
         life_(life),
-        time_(env, client, signals.begin, &signals.workload_end),
-        has_stop_(client.stop.has_value()),
+        time_(env, client, signals.begin,
+              is_driver(client) && client.type != ClientType::kProducer ? nullptr
+                                                                        : &signals.workload_end),
+        has_stop_(client.stop.has_value() || client.type == ClientType::kProducer),
+        clock_(env.clock),
+        client_(client),
+        signals_(signals),
         scope_(env.executor) {
     if (life.files) options.disk = this;
     options.reports_effects = true;
-    auto observer = std::make_unique<ApplicationObserver>(env, client, options, life, signals);
+    auto observer =
+        std::make_unique<ApplicationObserver>(env, client, options, life, signals, time_);
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
   }
 
   Task<void> run() override {
     const Result<void> slept = co_await time_.sleep_until(time_.start());
     if (!slept) co_return;
+    if (is_driver(client_) && time_.is_due()) {  // its time ended while it was down
+      signals_.producers_running.erase(client_.id);
+      time_.note_stop(kProgram);
+    }
     if (life_.has_ended || time_.is_over()) co_return co_await time_.rest();
     time_.note_start(kProgram, "application");
     if (life_.files) scope_.spawn(run_write_back());
@@ -113,13 +139,22 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   void write_back() override { life_.files->write_back(); }
 
   Task<void> stop_in_time() {
-    const Result<void> slept = co_await time_.sleep_until(time_.stop());
-    if (slept) guest_->request_stop();
+    // With episodes, the end of the workload moves.
+    while (!time_.is_over()) {
+      const Instant next =
+          client_.stop ? time_.stop() : std::min(time_.stop(), clock_.now() + seconds(1));
+      const Result<void> slept = co_await time_.sleep_until(next);
+      if (!slept) co_return;
+    }
+    guest_->request_stop();
   }
 
   const ApplicationLife& life_;
   WorkingTime time_;
   const bool has_stop_;
+  Clock& clock_;
+  const Client& client_;
+  RunSignals& signals_;
   std::unique_ptr<sim::Program> guest_;
   Scope scope_;  // last member: its tasks use the others
 };

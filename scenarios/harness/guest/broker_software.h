@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How to start brokers that are not this project's own.
+// How to start brokers that are not this project's own, and the drivers of client libraries.
 #pragma once
 
 #include <functional>
@@ -25,6 +25,9 @@ struct BrokerSoftware {
   // cluster. Empty: the broker has defaults.
   std::string bootstrap;
 };
+
+// Before the name of a library, it stands for the driver of that library.
+inline constexpr std::string_view kDriverOf = "driver of ";
 
 // Finds the software that a scenario names (Cluster::software), except this project's own.
 using FindSoftware = std::function<Result<BrokerSoftware>(const std::string& software)>;

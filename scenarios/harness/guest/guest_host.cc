@@ -12,12 +12,14 @@
 #include "broker/history/programs.h"
 #include "scenarios/harness/guest/application_program.h"
 #include "scenarios/harness/guest/broker_output.h"
+#include "scenarios/harness/guest/driver_command.h"
 #include "scenarios/harness/guest/folders.h"
 #include "scenarios/harness/guest/guest_broker.h"
 #include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/run/server_properties.h"
+#include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/software.h"
 
 namespace faultline::scenarios {
@@ -65,6 +67,10 @@ std::string commands_of(const Scenario& scenario) {
   return commands;
 }
 
+std::string driver_name(ClientLibrary library) {
+  return std::string(kDriverOf) + std::string(library_of(library).id);
+}
+
 class RunningGuests final : public RunningApplications {
  public:
   RunningGuests(const Scenario& scenario, RunSignals& signals, FindSoftware find)
@@ -96,8 +102,13 @@ class RunningGuests final : public RunningApplications {
   }
 
   std::unique_ptr<sim::Program> start(Env& env, const Client& client) override {
-    guest::Options options = options_for(client.id, {"/bin/sh", "-c", client.command});
-    options.call_time = client.call_time;
+    guest::Options options = client.type == ClientType::kApplication
+                                 ? options_for(client.id, {"/bin/sh", "-c", client.command})
+                                 : driver_options(client);
+    // The consumer of kafka-python spins while it has no coordinator, so its calls take about as
+    // long as the Python code between them really does.
+    options.call_time =
+        client.library == ClientLibrary::kKafkaPython ? microseconds(25) : client.call_time;
     options.overlay = folders_.overlay();
     return make_application_program(env, client, std::move(options), lives_.at(client.id),
                                     signals_);
@@ -157,6 +168,17 @@ class RunningGuests final : public RunningApplications {
       std::ofstream(folder + "/" + name) << contents;
   }
 
+  guest::Options driver_options(const Client& client) {
+    const Result<BrokerSoftware> driver = find_(driver_name(client.library));
+    ASSERT(driver.has_value());  // a run does not begin if a library is missing
+    std::vector<std::string> words = driver->words;
+    std::ranges::move(driver_arguments(scenario_, client), std::back_inserter(words));
+    guest::Options options = options_for(client.id, std::move(words));
+    options.shown = shown_in_tmp(driver->words.front(), variable("PYTHONPATH"));
+    options.mounts.insert(options.mounts.end(), driver->mounts.begin(), driver->mounts.end());
+    return options;
+  }
+
   guest::Options options_for(const std::string& name, std::vector<std::string> words) {
     const Result<Folders::Own> own = folders_.of(name);
     std::error_code ignored;
@@ -199,7 +221,11 @@ std::string GuestHost::why_no_brokers(const std::string& software) const {
   return found ? std::string() : found.error().detail;
 }
 
-std::string GuestHost::why_no_library(ClientLibrary) const { return {}; }
+std::string GuestHost::why_no_library(ClientLibrary library) const {
+  if (!find_) return "no client library can run here";
+  const Result<BrokerSoftware> found = find_(driver_name(library));
+  return found ? std::string() : found.error().detail;
+}
 
 std::unique_ptr<RunningApplications> GuestHost::begin(const Scenario& scenario,
                                                       RunSignals& signals) const {

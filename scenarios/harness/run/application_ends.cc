@@ -9,6 +9,7 @@
 #include "broker/history/machines.h"
 #include "broker/history/programs.h"
 #include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/schema/library_clients.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -24,6 +25,21 @@ check::Finding wrong_end(const EventHeader& header, const std::string& name, int
           .expected = fmt::format("it ends with exit code {}", expected),
           .observed = std::move(observed),
           .events = {header.id}};
+}
+
+// Returns whether a runtime has printed the line to name an exception: Python's, Java's, Node's,
+// .NET's, Ruby's, Go's, Rust's or C++'s.
+bool names_exception(std::string_view line) {
+  for (const char* start :
+       {"Exception in thread ", "Caused by: ", "Unhandled exception", "Uncaught ",
+        "panic: ", "fatal error: ", "terminate called ", "  what():"})
+    if (line.starts_with(start)) return true;
+  if (line.contains(" panicked at ") || (line.contains(":in ") && line.ends_with("Error)")))
+    return true;
+  const std::string_view name = line.substr(0, line.find_first_of(": "));
+  return (name.size() == line.size() || line[name.size()] == ':' ||
+          line.substr(name.size()).starts_with(" [")) &&
+         (name.ends_with("Error") || name.ends_with("Exception"));
 }
 
 }  // namespace
@@ -44,8 +60,9 @@ ApplicationEnds::ApplicationEnds(const Scenario& scenario) {
   result_.property = check::property("A1");
   const std::map<std::string, NodeId> nodes = number_nodes(scenario);
   for (const Client& client : scenario.clients) {
-    if (client.type != ClientType::kApplication) continue;
+    if (!client.is_program()) continue;
     Application& application = applications_[nodes.at(client.id).value];
+    if (client.type != ClientType::kApplication) application.library = library_of(client).id;
     application.name = client.id;
     application.expected = expected_exit(scenario, client);
     application.must_end = client.exit != kAnyExit;
@@ -60,7 +77,7 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
   Application& application = found->second;
   if (event.header.kind == history::LinePrinted::kType.id)
     with_payload<history::LinePrinted>(event.contents(), [&](const history::LinePrinted& line) {
-      if (!line.text.empty()) application.ends.last_line = line.text;
+      note_line(line.text, application);
     });
   if (event.header.kind == history::CallRefused::kType.id)
     with_payload<history::CallRefused>(event.contents(), [&](const history::CallRefused& call) {
@@ -78,15 +95,59 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
   if (event.header.kind == history::PolledInVain::kType.id) ++application.ends.busy_seconds;
   if (event.header.kind == history::ProgramEnded::kType.id)
     with_payload<history::ProgramEnded>(event.contents(), [&](const history::ProgramEnded& end) {
-      application.could_not = end.reason;
-      if (!end.reason.empty()) return;
-      ++application.ends.count;
-      application.ends.exit_code = end.code;
-      constexpr int kTerminated = 128 + 15;  // it was asked to stop
-      if (end.code != 0 && end.code != application.expected && end.code != kTerminated)
-        application.error = fmt::format("exit code {}", end.code);
-      judge(event, application, end.code);
+      note_end(event, end, application);
     });
+}
+
+void ApplicationEnds::note_line(const std::string& line, Application& application) {
+  constexpr size_t kExceptionsMax = 3;
+  constexpr size_t kColumnsMax = 300;
+  if (line.empty()) return;
+  application.ends.last_line = line;
+  if (!application.library.empty()) {
+    application.sends += line.starts_with("send ") ? 1 : 0;
+    application.failures += line.starts_with("fail ") ? 1 : 0;
+  }
+  if (!names_exception(line)) return;
+  std::vector<std::string>& lines = application.exceptions;
+  if (lines.size() == kExceptionsMax) lines.erase(lines.begin());
+  size_t length = std::min(line.size(), kColumnsMax);
+  while (length < line.size() && (static_cast<uint8_t>(line[length]) & 0xc0) == 0x80)
+    --length;  // UTF-8
+  if (std::ranges::count(lines, line.substr(0, length)) == 0)
+    lines.push_back(line.substr(0, length));
+}
+
+void ApplicationEnds::note_end(const sim::EventView& event, const history::ProgramEnded& end,
+                               Application& application) {
+  constexpr int kTerminated = 128 + 15;  // it was asked to stop
+  constexpr int kRejected = 64;          // of drivers
+  application.could_not = end.reason;
+  if (!application.library.empty() && end.code == kRejected)
+    application.could_not =
+        fmt::format("{} rejects its config: {}", application.library, application.ends.last_line);
+  std::vector<std::string> exceptions = std::exchange(application.exceptions, {});
+  if (!application.could_not.empty()) return;
+  ++application.ends.count;
+  application.ends.exit_code = end.code;
+  if (end.code != 0 && end.code != application.expected && end.code != kTerminated) {
+    application.error = fmt::format("exit code {}", end.code);
+    if (exceptions.empty() && !application.ends.last_line.empty())
+      exceptions = {application.ends.last_line};
+    application.ends.crash = std::move(exceptions);
+  }
+  judge(event, application, end.code);
+}
+
+// A driver prints each failed send, so it knows those that never reached the wire.
+void ApplicationEnds::add_own(const Application& application, check::ClientAccount& account) {
+  account.ends = application.ends;
+  account.ended_with = application.error;
+  const uint64_t unseen = application.sends - std::min(application.sends, account.sent);
+  if (const uint64_t count = std::min(unseen, application.failures); count > 0) {
+    account.sent += count;
+    account.refused["expired or rejected inside the library"] = count;
+  }
 }
 
 void ApplicationEnds::judge(const sim::EventView& event, Application& application, int64_t code) {
@@ -109,13 +170,13 @@ void ApplicationEnds::add_to(check::CheckReport& report) const {
   check::PropertyResult result = result_;
   const bool has_one_ended =
       std::ranges::any_of(applications_, [](const auto& each) { return each.second.has_ended(); });
+  bool has_spoken = applications_.empty();
   for (const auto& [node, application] : applications_) {
     const auto account =
         std::ranges::find(report.account, application.name, &check::ClientAccount::name);
-    if (account != report.account.end()) {
-      account->ends = application.ends;
-      account->ended_with = application.error;
-    }
+    if (account != report.account.end()) add_own(application, *account);
+    has_spoken |=
+        account == report.account.end() || account->has_spoken || account->sent + account->read > 0;
     if (!application.could_not.empty())
       report.doubts.insert(report.doubts.begin(),
                            fmt::format("{}: {}", application.name, application.could_not));
@@ -126,6 +187,9 @@ void ApplicationEnds::add_to(check::CheckReport& report) const {
     result.findings.push_back(wrong_end(last_, application.name, application.expected,
                                         "with the run", "it was still running when the run ended"));
   }
+  if (!has_spoken && result.checks == 0)
+    report.doubts.emplace_back(
+        "no program has sent a request to Kafka, and none has an expected exit code (--exit)");
   if (result.checks > 0) {
     result.verdict = result.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
     report.properties.push_back(std::move(result));

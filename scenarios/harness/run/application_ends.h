@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "broker/history/programs.h"
 #include "model/check/suite.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/recorder.h"
@@ -34,12 +35,20 @@ class ApplicationEnds final : public sim::EventObserver {
     std::string name;
     int64_t expected = kAnyExit;
     bool must_end = false;  // otherwise, it may be a service
+    std::string library;    // of a driver
     check::ProgramEnds ends;
+    std::vector<std::string> exceptions;  // the last lines of its process that name one
+    uint64_t sends = 0;                   // as a driver has printed them
+    uint64_t failures = 0;
     std::string error;      // its last unexpected end
     std::string could_not;  // why it could not start or continue
 
     bool has_ended() const { return ends.count > 0 || !could_not.empty(); }
   };
+  static void note_line(const std::string& line, Application& application);
+  void note_end(const sim::EventView& event, const history::ProgramEnded& end,
+                Application& application);
+  static void add_own(const Application& application, check::ClientAccount& account);
   void judge(const sim::EventView& event, Application& application, int64_t code);
 
   std::map<int32_t, Application> applications_;  // by node

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/software.h"
 
 namespace faultline::scenarios {
@@ -27,7 +28,7 @@ std::string why_no_brokers(const Scenario& scenario, sim::BrokerRelease release)
 }
 
 bool has_applications(const Scenario& scenario) {
-  return std::ranges::count(scenario.clients, ClientType::kApplication, &Client::type) > 0;
+  return std::ranges::any_of(scenario.clients, &Client::is_program);
 }
 
 std::string why_no_applications(const Scenario& scenario) {
@@ -38,6 +39,11 @@ std::string why_no_applications(const Scenario& scenario) {
     return fmt::format(
         "client \"{}\" is a program of this machine, `{}`; --allow-commands lets it start",
         application->id, application->command);
+  for (const Client& client : scenario.clients) {
+    if (client.library == ClientLibrary::kBuiltIn) continue;
+    if (scenario.host == nullptr) return fmt::format("{} cannot run here", library_of(client).id);
+    if (std::string why = scenario.host->why_no_library(client.library); !why.empty()) return why;
+  }
   for (const sim::BrokerRelease release : releases_of(scenario))
     if (std::string why = why_no_brokers(scenario, release); !why.empty()) return why;
   return {};

@@ -8,6 +8,7 @@
 #include "scenarios/harness/run/phases.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/library_clients.h"
 
 namespace faultline::scenarios {
 
@@ -64,6 +65,11 @@ class Terms {
     for (const Client& each : clients_)
       if (metadata::find_config(client_config_defs(each.type), name) != nullptr)
         most = std::max(most, client_integer(each, name));
+    // A user's program may use any library.
+    if (name == std::string_view("request.timeout.ms") &&
+        std::ranges::count(clients_, ClientType::kApplication, &Client::type) > 0)
+      for (const check::Library& library : check::libraries())
+        most = std::max(most, library.setting(name)->default_value);
     return most;
   }
 
@@ -221,8 +227,7 @@ check::Bounds bounds_of(const Scenario& scenario) {
   for (const Client& client : scenario.clients) {
     ++node;
     if (is_impatient(client, bounds.request)) bounds.impatient.insert(node);
-    if (client.type == ClientType::kApplication || !scenario.cluster.has_own_brokers())
-      bounds.unobserved.insert(node);
+    if (client.is_program() || !scenario.cluster.has_own_brokers()) bounds.unobserved.insert(node);
     if (client.type == ClientType::kProducer || client.type == ClientType::kProcessor)
       bounds.transaction_timeouts_ns[node] =
           milliseconds(client_integer(client, "transaction.timeout.ms")).ns;

@@ -193,7 +193,7 @@ void RunNodes::add_real_broker(const Broker& broker, NodeId id) {
 }
 
 void RunNodes::add_client(const Client& client) {
-  if (client.type != ClientType::kApplication)
+  if (!client.is_program())
     return add_machine(client.id, [this, &client](Env& env) { return build_.client(env, client); });
   add_machine(client.id, [this, &client](Env& env) { return applications_->start(env, client); });
   sim::Machine& machine = world_.machine(nodes_.at(client.id));

@@ -147,8 +147,7 @@ std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
         twist(fmt::format("{}.config.{}", topic_path(topic.name), knob.name), knob, seed, settings);
     }
   for (const Client& client : scenario.clients) {
-    const bool has_config =
-        client.type != ClientType::kScript && client.type != ClientType::kApplication;
+    const bool has_config = client.type != ClientType::kScript && !client.is_program();
     if (!has_config) continue;
     const bool is_producer = client.type == ClientType::kProducer;
     for (const SwarmSetting& knob : is_producer ? kProducerKnobs : kConsumerKnobs) {

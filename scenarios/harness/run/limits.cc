@@ -112,12 +112,24 @@ class LimitChecks {
     doubt(harm_.not_read_back > 0 && expect_.permitted_loss == PermittedLoss::kNone,
           "permitted_loss", kUnread);
     doubt(harm_.not_read_back > 0 && expect_.duplicates_max >= 0, "duplicates_max", kUnread);
-    const bool has_program =
-        std::ranges::any_of(report_.account, [](const check::ClientAccount& each) {
-          return each.type == check::ClientType::kApplication && each.read > 0;
-        });
-    doubt(has_program && expect_.read_lag_max, "read_lag_max",
-          "it is unknown which records a program wants");
+    for (const check::ClientAccount& client : report_.account) {
+      const bool is_own = client.type == check::ClientType::kApplication;
+      const bool is_program = is_own || client.has_spoken;
+      const std::string unseen =
+          fmt::format("the library of {} may have held or dropped records for {}", client.name,
+                      check::length_text(client.unseen_ns));
+      doubt(expect_.write_silence_max && client.unseen_ns > expect_.write_silence_max->ns,
+            "write_silence_max", unseen);
+      doubt(expect_.refused_max >= 0 && client.unseen_ns > 0 && is_own, "refused_max", unseen);
+      doubt(expect_.read_silence_max && client.unsure_reads_ns > expect_.read_silence_max->ns,
+            "read_silence_max",
+            fmt::format("it is unknown whether {} still wanted records", client.name));
+      doubt(expect_.read_lag_max && is_program && client.read > 0, "read_lag_max",
+            fmt::format("the wire does not show when {} processes a record", client.name));
+      doubt(expect_.duplicates_max >= 0 && is_program && client.read > 0 && client.sent > 0,
+            "duplicates_max",
+            fmt::format("it is unknown which results of {} belong to which input", client.name));
+    }
   }
 
   const Scenario& scenario_;

@@ -68,8 +68,8 @@ check::Disturbance lasting_disturbance(const sim::PlannedFault& fault,
 // their time before they try again.
 bool neglects_clients(const Scenario& scenario) {
   const Security& security = scenario.security;
-  const bool has_programs = std::ranges::any_of(
-      scenario.clients, [](const Client& each) { return each.type == ClientType::kApplication; });
+  const bool has_programs =
+      std::ranges::any_of(scenario.clients, [](const Client& each) { return each.is_program(); });
   return has_programs || !scenario.cluster.has_own_brokers() || security.valid ||
          std::ranges::any_of(security.users, [](const User& user) {
            return user.new_password.has_value() || user.rights_end.has_value();

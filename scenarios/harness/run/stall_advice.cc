@@ -9,12 +9,15 @@
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/stalls.h"
 #include "scenarios/harness/schema/config.h"
+#include "scenarios/harness/schema/library_clients.h"
 
 namespace faultline::scenarios {
 
 namespace {
 
 using check::Cause;
+
+constexpr int64_t kRequestTimeoutMs = 5000;
 
 class Adviser {
  public:
@@ -42,29 +45,57 @@ class Adviser {
   }
 
   void of_client(const Client& client) {
+    if (client.type == ClientType::kApplication) return of_application(client);
     if (client.type != ClientType::kProducer && client.type != ClientType::kConsumer &&
         client.type != ClientType::kProcessor)
       return;
+    const check::Library& library = library_of(client);
+    const std::string_view meaning = library.meaning_of(cause_.setting);
     const auto group = client.config.find("group.id");
     const bool is_member =
         group != client.config.end() && stall_.clients.contains("group " + group->second);
+    const auto set = [&](std::string_view name, const auto& value) {
+      const std::string own = name_in_library(client, config_key(client, name));
+      of_clients_[{client.type, fmt::format("config.{}={}", own, value)}].push_back(client.id);
+    };
     const auto lower_to = [&](std::string_view name, int64_t value) {
-      if (client_integer(client, name) > value)
-        of_clients_[{client.type, fmt::format("config.{}={}", name, value)}].push_back(client.id);
+      const bool is_higher = client_integer(client, name) > value;
+      if (is_higher) set(name, value);
+      return is_higher;
     };
     if (cause_.kind == Cause::kOpenTransaction && client.config.contains("transactional.id"))
-      lower_to(cause_.setting, 10'000);
+      lower_to("transaction.timeout.ms", 10'000);
     if (is_member && cause_.kind == Cause::kPollInterval && client.record_time.ns > 0)
-      lower_to("max.poll.records",
-               std::max<int64_t>(1, milliseconds(client_integer(client, cause_.setting)).ns /
-                                        client.record_time.ns / 3));
-    if (is_member && cause_.setting == "session.timeout.ms" &&
+      lower_to(
+          "max.poll.records",
+          std::max<int64_t>(1, milliseconds(client_integer(client, "max.poll.interval.ms")).ns /
+                                   client.record_time.ns / 3));
+    if (is_member && meaning == "session.timeout.ms" &&
         client_text(client, "group.protocol") != "consumer")
-      lower_to(cause_.setting,
+      lower_to(meaning,
                std::max({int64_t{10'000}, 3 * client_integer(client, "heartbeat.interval.ms"),
                          broker_integer(scenario_, "group.min.session.timeout.ms")}));
-    if ((is_member || stall_.clients.contains(client.id)) && cause_.setting == "request.timeout.ms")
-      lower_to(cause_.setting, 5000);
+    if (!is_member && !stall_.clients.contains(client.id)) return;
+    if (meaning == "reconnect.backoff.max.ms" && client.is_program()) lower_to(meaning, 1000);
+    if (meaning != "request.timeout.ms" || !lower_to(meaning, kRequestTimeoutMs)) return;
+    // A shorter timeout causes more retries, and each may store its records again.
+    const bool waits_for_all =
+        client.type == ClientType::kProducer &&
+        (client_text(client, "acks") == "all" || client_text(client, "acks") == "-1");
+    if (waits_for_all && !library.is_idempotent && !is_idempotent(client))
+      set("enable.idempotence", true);
+  }
+
+  // The settings of a user's program are not in the scenario, so there is nothing to paste.
+  void of_application(const Client& client) {
+    if (cause_.kind != Cause::kClientWaits || !cause_.text.starts_with(client.id + " ")) return;
+    for (const check::Library& library : check::libraries()) {
+      if (library.meaning_of(cause_.setting) != "request.timeout.ms") continue;
+      stall_.advice = fmt::format("in {}, set {}={}", client.id, cause_.setting, kRequestTimeoutMs);
+      if (!library.is_idempotent && stall_.activity == check::Activity::kWrites)
+        stall_.advice += fmt::format(" and {}=true, or retries will store records twice",
+                                     library.name_of("enable.idempotence"));
+    }
   }
 
   // Many clients of one type get one setting for all of that type.

@@ -12,15 +12,16 @@
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/schema/config.h"
+#include "scenarios/harness/schema/library_clients.h"
 
 namespace faultline::scenarios {
 
 namespace {
 
 check::ClientSetup setup_of(const Client& client) {
-  check::ClientSetup setup{.name = client.id,
-                           .is_program = client.type == ClientType::kApplication};
-  if (setup.is_program || client.type == ClientType::kScript) return setup;
+  check::ClientSetup setup{.name = client.id, .is_program = client.is_program()};
+  if (client.type == ClientType::kApplication || client.type == ClientType::kScript) return setup;
+  if (setup.is_program) setup.library = library_of(client).id;
   const auto ns = [&](const char* name) { return milliseconds(client_integer(client, name)).ns; };
   setup.request_timeout_ns = ns("request.timeout.ms");
   setup.backoff_ns = std::max(ns("reconnect.backoff.max.ms"), ns("reconnect.backoff.ms"));
@@ -28,7 +29,7 @@ check::ClientSetup setup_of(const Client& client) {
   setup.record_ns = client.record_time.ns;
   if (client.type == ClientType::kProducer) {
     setup.linger_ns = ns("linger.ms");
-    if (!client.topics.empty()) setup.writes = client.topics.front();
+    if (!client.topics.empty() && !setup.is_program) setup.writes = client.topics.front();
     // A gap of 16 times the mean has a probability of 1 in 9 million.
     if (client.arrivals == Arrivals::kRandom)
       setup.first_send_ns = 16 * (client.rate.per.ns / client.rate.count);
@@ -125,6 +126,11 @@ std::string lockout_in(const sim::EventView& event) {
 
 void Denials::on_event(const sim::EventView& event) {
   const uint16_t kind = event.header.kind;
+  check::deliver<check::EventTypes<server::RequestRefused>>(
+      event, [&](const server::RequestRefused& refused) {
+        if (refused.topic.starts_with("__") && refused.error.starts_with("INVALID_"))
+          checks_.client_causes().miss(event.header, refused.topic, refused.detail);
+      });
   if (kind != server::ConnectionClosed::kType.id && kind != server::BrokerLog::kType.id &&
       kind != server::RequestFailed::kType.id)
     return;

@@ -71,6 +71,14 @@ void StreamChecks::on_event(const sim::EventView& event) {
     with_payload<history::StreamRecordSeen>(event.contents(), [&](const auto& seen) { on(seen); });
   if (kind == history::PositionReset::kType.id && event.header.entity == kStreamReader)
     with_payload<history::PositionReset>(event.contents(), [&](const auto& reset) { on(reset); });
+  if (kind == history::LogStartMoved::kType.id)
+    with_payload<history::LogStartMoved>(event.contents(), [&](const auto& moved) {
+      Offset& start = starts_[{moved.topic, moved.partition}];
+      start = std::max(start, moved.start_offset);
+    });
+  if (kind == history::PositionReset::kType.id && nodes_.contains(event.header.node))
+    with_payload<history::PositionReset>(event.contents(),
+                                         [&](const auto& reset) { on_skip(reset); });
   if (kind == history::StreamsAsked::kType.id) are_asked_ = true;
   if (kind == history::SendInvoked::kType.id && !nodes_.contains(event.header.node))
     with_payload<history::SendInvoked>(event.contents(),
@@ -97,6 +105,17 @@ void StreamChecks::on(const history::StreamRecordSeen& seen) {
 
 void StreamChecks::on(const history::PositionReset& reset) {
   if (reset.offset > 0) logs_[{reset.topic, reset.partition}].has_gaps = true;
+}
+
+// The stream starts after records that were deleted before it could read them.
+void StreamChecks::on_skip(const history::PositionReset& reset) {
+  const TopicPartition id{reset.topic, reset.partition};
+  const bool is_source = std::ranges::any_of(scenario_.streams, [&](const Stream& each) {
+    return std::ranges::count(each.topology.from, reset.topic) > 0;
+  });
+  if (is_source && reset.reason == "auto.offset.reset" && reset.offset > 0 &&
+      reset.offset <= starts_[id])
+    logs_[id].has_gaps = true;
 }
 
 void StreamChecks::on_commit(uint64_t id, const history::CommitSent& sent) {
@@ -210,6 +229,7 @@ void StreamChecks::judge(const std::string& topic, Expected& expected,
   Tallies& tallies = expected.tallies;
   for (const auto& [id, log] : logs_) {
     if (id.topic != topic) continue;
+    expected.is_known &= !log.has_gaps;
     if (log.has_gaps) return;
     for (const streams::Record& each : log.records) ++tallies[result_text(each)].seen;
   }
@@ -227,6 +247,7 @@ void StreamChecks::judge(const std::string& topic, Expected& expected,
                   fmt::format("wrong in {}: {}", topic, result));
     const int64_t extra = tally.possible > 0 ? tally.seen - tally.possible : 0;
     if (extra <= 0) continue;
+    expected.repeated += static_cast<uint64_t>(std::min(extra, tally.possible));
     if (expected.is_exactly_once)
       add_finding(once, streams, now_ns_, "stream-result-once",
                   fmt::format("{} too many in {}: {}", extra, topic, result));
@@ -279,8 +300,17 @@ void StreamChecks::add_to(check::CheckReport& report) const {
     expect(stream, by_topic);
     if (is_exactly_once(stream)) judge_states(stream, state);
   }
-  for (auto& [topic, expected] : by_topic)
+  for (auto& [topic, expected] : by_topic) {
     if (expected.is_known) judge(topic, expected, answer, once);
+    const std::string& name = *expected.streams.begin();
+    const auto client = std::ranges::find(report.account, name, &check::ClientAccount::group);
+    if (client != report.account.end()) client->processed_twice += expected.repeated;
+    if (!expected.is_known && scenario_.expect.duplicates_max >= 0)
+      report.doubts.push_back(
+          fmt::format("expect.duplicates_max could not be measured: the logs do not determine the "
+                      "results of stream {}",
+                      name));
+  }
   add_result(std::move(answer), report);
   add_result(std::move(once), report);
   add_result(std::move(state), report);

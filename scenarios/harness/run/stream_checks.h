@@ -55,11 +55,13 @@ class StreamChecks final : public sim::EventObserver {
     bool is_exactly_once = true;
     Tallies tallies;
     std::vector<JoinRace> races;
+    uint64_t repeated = 0;  // results that are there too often
   };
   using ByTopic = std::map<std::string, Expected>;
 
   void on(const history::StreamRecordSeen& seen);
   void on(const history::PositionReset& reset);
+  void on_skip(const history::PositionReset& reset);
   void on_commit(uint64_t id, const history::CommitSent& sent);
   void on(const history::CommitAnswered& answered);
   void expect(const Stream& stream, ByTopic& by_topic) const;
@@ -77,6 +79,7 @@ class StreamChecks final : public sim::EventObserver {
   std::set<int32_t> nodes_;      // that run streams
   std::set<std::string> mixed_;  // topics that also contain records other than results
   std::map<TopicPartition, Log> logs_;
+  std::map<TopicPartition, Offset> starts_;          // of logs that have lost their head
   std::map<uint64_t, history::CommitSent> commits_;  // by event id, not yet answered
   std::map<GroupPartition, Offset> committed_;
   std::map<TopicPartition, std::vector<history::StreamState>> states_;  // by changelog

@@ -29,7 +29,8 @@ class WorkingTime {
 
   Instant start() const { return start_; }
   Instant stop() const { return end_ == nullptr ? stop_ : std::min(stop_, *end_); }
-  bool is_over() const { return is_asked_to_stop_ || env_.clock.now() >= stop(); }
+  bool is_due() const { return env_.clock.now() >= stop(); }
+  bool is_over() const { return is_asked_to_stop_ || is_due(); }
 
   // Completes at `time`, or when the process is asked to stop. Errors: kCancelled.
   Alarm::Sleep sleep_until(Instant time) {

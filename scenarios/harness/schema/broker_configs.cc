@@ -104,6 +104,7 @@ std::span<const metadata::ConfigDef> real_broker_config_defs() {
 const metadata::ConfigDef* find_setting(std::span<const metadata::ConfigDef> defs,
                                         std::string_view name) {
   const auto found = std::ranges::find_if(defs, [&](const metadata::ConfigDef& def) {
+    if (def.name == "*") return true;
     return def.name.ends_with('.') ? name.starts_with(def.name) : name == def.name;
   });
   return found == defs.end() ? nullptr : &*found;

@@ -3,8 +3,11 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "broker/base/assert.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/library_clients.h"
 
 namespace faultline::scenarios {
 
@@ -160,7 +163,18 @@ metadata::ConfigLookup lookup(const ConfigValues& values) {
 }  // namespace
 
 std::string client_text(const Client& client, std::string_view name) {
-  const auto value = metadata::broker_config(client_def(client, name), lookup(client.config));
+  const metadata::ConfigDef& def = client_def(client, name);
+  if (client.library != ClientLibrary::kBuiltIn) {
+    if (const auto own = client.config.find(config_key(client, name)); own != client.config.end())
+      return own->second;
+    if (const check::Library::Setting* const setting = library_of(client).setting(name))
+      return def.type == metadata::ConfigType::kBoolean
+                 ? fmt::format("{}", setting->default_value != 0)
+                 : std::to_string(setting->default_value);
+    if (name == "max.poll.records" && client.type == ClientType::kConsumer)
+      return "1";  // the driver's
+  }
+  const auto value = metadata::broker_config(def, lookup(client.config));
   ASSERT(value.has_value());  // every client config has a default
   return *value;
 }
@@ -177,8 +191,9 @@ bool client_boolean(const Client& client, std::string_view name) {
 
 bool is_idempotent(const Client& producer) {
   const std::string acks = client_text(producer, "acks");
-  return client_boolean(producer, "enable.idempotence") && (acks == "all" || acks == "-1") &&
-         client_integer(producer, "retries") > 0 &&
+  return (client_boolean(producer, "enable.idempotence") ||
+          producer.config.contains("transactional.id")) &&
+         (acks == "all" || acks == "-1") && client_integer(producer, "retries") > 0 &&
          client_integer(producer, "max.in.flight.requests.per.connection") <= 5;
 }
 

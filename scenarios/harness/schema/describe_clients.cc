@@ -2,6 +2,7 @@
 // The keys of an item of "clients".
 #include "broker/base/assert.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/short_forms.h"
 
 namespace faultline::scenarios {
@@ -20,6 +21,13 @@ constexpr Word kTypes[] = {
     {"stream", "A process of the stream that `run` names."},
     {"share-consumer",
      "A member of a share group (KIP-932): it works on records that no other member has."},
+};
+
+constexpr Word kLibraries[] = {
+    {"built-in", "Faultline's own client, which stands for Java's."},
+    {"java", "The client of Apache Kafka."},
+    {"librdkafka", "The library of Confluent's clients for Python, Go, .NET and Node."},
+    {"kafka-python", "The Python package of that name."},
 };
 
 constexpr Word kArrivals[] = {
@@ -243,6 +251,13 @@ void describe_client(Visitor& v, Client& client) {
          client.id, Names::kNewId);
   v.choice({.name = "type", .doc = "What the client does.", .required = true}, client.type, kTypes,
            /*selector=*/true);
+  v.choice(
+      {.name = "library",
+       .doc = "The library that plays the client. `config` then has that library's names.",
+       .applies = client.type == ClientType::kProducer || client.type == ClientType::kConsumer ||
+                  client.type == ClientType::kProcessor,
+       .applies_to = "producers, consumers and processors"},
+      client.library, kLibraries);
   int64_t count = 1;  // expand_counts() has removed a valid one
   v.integer({.name = "count",
              .doc = "Number of equal clients. Their id, transactional.id and group.instance.id end "
@@ -294,7 +309,7 @@ void describe_client(Visitor& v, Client& client) {
              .applies = !is_application,
              .applies_to = "clients other than applications",
              .without_effect = client_configs_without_effect()},
-            client.config, client_config_defs(client.type));
+            client.config, config_defs_of(client));
 }
 
 }  // namespace faultline::scenarios

@@ -93,8 +93,7 @@ void check_parameters(const Fault& fault, const Scenario& scenario, std::vector<
     found.push_back({".delay", "needs \"after\"", {}});
   if (fault.kind != FaultKind::kThreadPause) return;
   const auto client = std::ranges::find(scenario.clients, fault.node, &Client::id);
-  if (client == scenario.clients.end() ? scenario.cluster.has_own_brokers()
-                                       : client->type != ClientType::kApplication)
+  if (client == scenario.clients.end() ? scenario.cluster.has_own_brokers() : !client->is_program())
     found.push_back(
         {"",
          "thread_pause needs a real program; Faultline's own brokers and clients have no threads",

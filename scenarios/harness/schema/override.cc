@@ -211,15 +211,18 @@ JsonValue* find_place(JsonValue& root, std::string_view text, Place at, bool is_
   return target;
 }
 
-// "clients[every=producer].acks" stands for all clients of that type.
+// "clients[every=producer].acks" stands for all clients of that type, and
+// "clients[every=simulated]" for all but applications.
 std::vector<Override> for_every_client(const JsonValue& root, const Override& change) {
   std::vector<Override> each;
   const JsonMember* clients = root.find("clients");
   if (clients == nullptr || !change.path.starts_with("clients[every=")) return each;
   for (size_t i = 0; i < clients->value.items.size(); ++i) {
     const JsonMember* type = clients->value.items[i].find("type");
-    const std::string start =
-        fmt::format("clients[every={}]", type == nullptr ? "" : type->value.text);
+    const std::string name = type == nullptr ? "" : type->value.text;
+    const bool is_any =
+        change.path.starts_with("clients[every=simulated]") && name != "application";
+    const std::string start = fmt::format("clients[every={}]", is_any ? "simulated" : name);
     if (change.path.starts_with(start))
       each.emplace_back(change).path.replace(0, start.size(), fmt::format("clients[{}]", i));
   }

@@ -12,6 +12,7 @@
 #include "broker/client/client_config.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/outages.h"
 #include "scenarios/harness/schema/size.h"
 #include "scenarios/harness/schema/software.h"
@@ -24,7 +25,7 @@ namespace {
 
 // Returns why the client itself would not start with its settings, or an empty string.
 std::string refusal_of(const Client& client) {
-  if (client.type == ClientType::kApplication) return {};
+  if (client.is_program()) return {};
   client::Properties properties = client.config;
   properties["bootstrap.servers"] = "b1:9092";
   const bool writes = client.type == ClientType::kProducer || client.type == ClientType::kScript;
@@ -277,7 +278,8 @@ void Resolver::client(const Client& client, const std::string& path) {
       break;
     }
   }
-  if (client.type == ClientType::kProducer) producer(client, path);
+  if (client.type == ClientType::kProducer && client.library <= ClientLibrary::kJava)
+    producer(client, path);
   if (client.type == ClientType::kConsumer)
     resolve_consumer(scenario_, client, path, places_, report_);
   if (client.type == ClientType::kProcessor) processor(client, path);
@@ -527,8 +529,10 @@ void resolve(Scenario& scenario, const std::string& file_name, const Places& pla
   resolver.applications();
   resolver.streams();
   resolver.topics();
-  for (size_t i = 0; i < scenario.clients.size(); ++i)
+  for (size_t i = 0; i < scenario.clients.size(); ++i) {
+    resolve_library(scenario.clients[i], fmt::format("clients[{}]", i), places, report);
     resolver.client(scenario.clients[i], fmt::format("clients[{}]", i));
+  }
   for (size_t i = 0; i < scenario.faults.timeline.size(); ++i)
     resolver.planned(scenario.faults.timeline[i], fmt::format("faults.timeline[{}]", i));
   resolver.fault_ids();

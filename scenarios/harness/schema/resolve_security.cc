@@ -33,6 +33,8 @@ void resolve_security(const Scenario& scenario, const Places& places, Report& re
       error(path + ".user", fmt::format("user \"{}\" does not exist", client.user));
     if (client.type == ClientType::kApplication && security.protocol != Protocol::kPlaintext)
       error(path + ".type", "applications only support \"protocol\": \"PLAINTEXT\"");
+    if (client.library != ClientLibrary::kBuiltIn && security.protocol != Protocol::kPlaintext)
+      error(path + ".library", "drivers only support \"protocol\": \"PLAINTEXT\"");
   }
 }
 

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "analysis/real/client_drivers.h"
+
+#include <chrono>
+#include <fstream>
+#include <set>
+#include <sstream>
+#include <thread>
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "analysis/real/kafka_release.h"
+#include "broker/base/hash.h"
+#include "broker/runtime/child_process.h"
+#include "broker/runtime/temporary_folder.h"
+
+namespace faultline::real {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr unsigned char kPythonDriver[] = {
+#include "driver.py.inc"
+};
+constexpr unsigned char kJavaDriver[] = {
+#include "Driver.java.inc"
+};
+// The same paths on every machine, so that runs do not depend on them.
+constexpr const char* kGuestDriver = "/tmp/driver";
+constexpr const char* kGuestClientJars = "/tmp/client-jars";
+
+std::string_view text_of(std::span<const unsigned char> bytes) {
+  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+// Returns what the command has printed. If it fails, that is the detail of the error.
+Result<std::string> output_of(const std::vector<std::string>& command) {
+  TRY_ASSIGN(TemporaryFolder folder, TemporaryFolder::create());
+  folder.delete_if_killed();
+  const std::string file = folder.path() + "/output.txt";
+  TRY_ASSIGN(const auto process, ChildProcess::start(command, file));
+  while (!process->has_ended()) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  std::ostringstream output;
+  output << std::ifstream(file).rdbuf();
+  if (!process->has_succeeded()) return fail(ErrorCode::kIo, output.str());
+  return output.str();
+}
+
+// Returns a folder with this source and what `prepare` has made of it. Other processes may share
+// it.
+Result<fs::path> stored(const fs::path& cache, const char* name, std::string_view source,
+                        const auto& prepare) {
+  const fs::path folder = cache / fmt::format("driver-{:016x}", hash64(as_bytes(source)));
+  std::error_code error;
+  if (fs::exists(folder / name, error)) return folder;
+  const fs::path unfinished = fmt::format("{}.{}", folder.string(), ::getpid());
+  fs::create_directories(unfinished, error);
+  std::ofstream(unfinished / name) << source;
+  const Result<std::string> prepared = error ? std::string() : prepare(unfinished / name);
+  if (prepared) fs::rename(unfinished, folder, error);  // fails if another process was faster
+  fs::remove_all(unfinished, error);
+  if (!prepared) return std::unexpected(prepared.error());
+  if (fs::exists(folder / name, error)) return folder;
+  return fail(ErrorCode::kIo, fmt::format("cannot write the driver to {}; XDG_CACHE_HOME chooses "
+                                          "another place",
+                                          cache.string()));
+}
+
+// The python3 of the PATH comes first, then that of an environment which holds this program, then
+// the one that ./dev installs.
+Result<scenarios::BrokerSoftware> find_python(std::string_view library, const fs::path& cache) {
+  const bool is_librdkafka = library == "librdkafka";
+  const std::string probe = fmt::format(
+      "import sys; sys.path.pop(0); assert sys.version_info >= (3, 10); {}; print(sys.executable, "
+      "end='')",
+      is_librdkafka ? "import confluent_kafka"
+                    : "import kafka; kafka.KafkaProducer.DEFAULT_CONFIG['delivery_timeout_ms']");
+  TRY_ASSIGN(const fs::path folder, stored(cache, "driver.py", text_of(kPythonDriver),
+                                           [](const fs::path&) { return Result<std::string>(); }));
+  for (const std::string& python : {in_path("python3"), own_folder() + "/python3",
+                                    own_folder() + "/../../clients/newest/bin/python3"}) {
+    std::error_code error;
+    if (!fs::exists(python, error)) continue;
+    const Result<std::string> found = output_of({python, "-W", "ignore", "-c", probe});
+    if (!found) continue;
+    return scenarios::BrokerSoftware{.name = std::string(library),
+                                     .words = {fs::path(*found).lexically_normal(), "-W", "ignore",
+                                               fmt::format("{}/driver.py", kGuestDriver)},
+                                     .mounts = {{kGuestDriver, folder}},
+                                     .has_environment = true};
+  }
+  return fail(
+      ErrorCode::kNotFound,
+      fmt::format(
+          "{} is not installed for the python3 in the PATH (3.10 or later). To install it:\n"
+          "  python3 -m pip install {}",
+          library, is_librdkafka ? "confluent-kafka" : "'kafka-python>=2.2'"));
+}
+
+Result<scenarios::BrokerSoftware> find_java(const fs::path& cache) {
+  const Result<KafkaRelease> release = find_kafka("");
+  if (!release && in_path("java").empty()) return std::unexpected(release.error());
+  if (!release)
+    return fail(
+        ErrorCode::kNotFound,
+        "Java's client is taken from a release of Apache Kafka, and none was found. To install "
+        "one:\n"
+        "  curl -L https://archive.apache.org/dist/kafka/4.1.0/kafka_2.13-4.1.0.tgz | tar xz\n"
+        "  export KAFKA_HOME=$PWD/kafka_2.13-4.1.0\n"
+        "  (in a checkout of Faultline: ./dev kafka)");
+  std::set<std::string> jars;
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(release->jars, error))
+    for (const char* start :
+         {"kafka-clients-", "slf4j-api-", "lz4-java-", "snappy-java-", "zstd-jni-"})
+      if (entry.path().filename().string().starts_with(start)) jars.insert(entry.path().filename());
+  std::string classes = kGuestDriver;
+  std::string real_classes;
+  for (const std::string& jar : jars) {
+    classes += fmt::format(":{}/{}", kGuestClientJars, jar);
+    real_classes += fmt::format(":{}/{}", release->jars, jar);
+  }
+  real_classes.erase(0, 1);
+  // A class file depends on the Java that has compiled it.
+  const std::string source =
+      fmt::format("{}// Java {}\n", text_of(kJavaDriver), release->java_version);
+  const Result<fs::path> folder = stored(cache, "Driver.java", source, [&](const fs::path& file) {
+    return output_of(
+        {release->java, "com.sun.tools.javac.Main", "-proc:none", "-cp", real_classes, file});
+  });
+  if (!folder)
+    return fail(ErrorCode::kNotFound,
+                "the driver for Java's client could not be compiled. It needs a JDK 17 or later "
+                "(Debian: apt "
+                "install default-jdk-headless):\n" +
+                    folder.error().detail);
+  constexpr int kHeapMb = 128;
+  scenarios::BrokerSoftware driver{
+      .name = release->name(),
+      .words = java_command(release->java, kHeapMb, classes),
+      .mounts = {{kGuestDriver, *folder}, {kGuestClientJars, release->jars}}};
+  driver.words.insert(driver.words.end(),
+                      {"-XX:-UsePerfData", "-XX:-UseDynamicNumberOfCompilerThreads", "Driver"});
+  return driver;
+}
+
+}  // namespace
+
+Result<scenarios::BrokerSoftware> find_driver(std::string_view library, const fs::path& cache) {
+  return library == "java" ? find_java(cache) : find_python(library, cache);
+}
+
+}  // namespace faultline::real
