@@ -198,7 +198,7 @@ void AccountKeeper::count_sends(const ClientHistory& history, const RecordCounts
     AccountPart& part =
         parts[{number->second, id == client_ids_.end() ? std::string_view() : id->second,
                send.request.topic}];
-    ++part.sent;
+    part.sent += send.error == history::kSentAgain ? 0 : 1;
     part.acked += is_acked ? 1 : 0;
     part.lost += fate == Fate::kLost ? 1 : 0;
   }

@@ -164,7 +164,11 @@ void CheckSuite::measure(CheckReport& report) const {
   std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
   for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
   report.lag_max_ns = waits.lag_max_ns;
-  report.stalls = stalls_->explain(waits.waits);
+  report.stalls = stalls_->explain(waits);
+  for (ClientAccount& client : report.account)
+    for (const Stall& stall : report.stalls)
+      if (client.unseen_ns > 0 && stall.is_total() && stall.members.contains(client.name))
+        client.longest_silence.raise_to({stall.from_ns, stall.total_ns});
   report.timeline = waits_->timeline();
   report.timeline.marks = stalls_->marks();
 }

@@ -65,10 +65,12 @@ uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& ag
   age_ns = 0;
   if (state_of(*line.party).wanting.empty()) return 0;
   // A program that has just committed far behind its fetches has not processed the rest.
-  if (line.committed >= 0 && now_ns_ - line.committed_ns < kStallMinNs &&
-      age_at(line, line.committed) >= 2 * kStallMinNs) {
-    const auto first = std::ranges::lower_bound(wanted, line.committed, {}, &WantedRecord::offset);
-    if (first != wanted.end()) age_ns = age_at(line, first->offset) - (now_ns_ - line.committed_ns);
+  if (line.is_ahead && now_ns_ - line.commit.time_ns < kStallMinNs &&
+      age_at(line, line.commit.offset) >= 2 * kStallMinNs) {
+    const auto first =
+        std::ranges::lower_bound(wanted, line.commit.offset, {}, &WantedRecord::offset);
+    if (first != wanted.end())
+      age_ns = age_at(line, first->offset) - (now_ns_ - line.commit.time_ns);
     return static_cast<uint64_t>(wanted.end() - first);
   }
   const auto next = std::ranges::lower_bound(wanted, line.position, {}, &WantedRecord::offset);

@@ -54,7 +54,7 @@ void Waits::read(const Moment& moment, const SeenLog& log, Offset end, int64_t w
   Line* const line = party == nullptr ? nullptr : find_line(*party, Activity::kReads, &log);
   if (line == nullptr) return;
   if (end > line->position) {
-    if (line->since_ns >= 0 && line->committed < 0) note_age(*line, age_of(*line));
+    if (line->since_ns >= 0 && !line->is_ahead) note_age(*line, age_of(*line));
     line->position = end;
     this->end(line);
     note_progress(Activity::kReads);
@@ -186,17 +186,21 @@ void Waits::expect_commit(const Party& party, const ClientSetup& client, int64_t
   line.is_open = true;
 }
 
-// librdkafka fetches far ahead of its program. Only a commit shows how old the next record is.
+// librdkafka fetches far ahead of its program. Only commits show how old the next record is. After
+// an outage it sends old commits in a burst, so it takes two regular ones in a row.
 void Waits::note_processed(const Party& party, const history::GroupOffset& offset) {
   Line* const line =
       find_line(party, Activity::kReads, &records_.log(offset.topic, offset.partition));
   if (line == nullptr || line->is_inferred) return;
   const int64_t age_ns = offset.offset < line->position ? age_at(*line, offset.offset) : 0;
-  const bool is_ahead = age_ns >= least_.lag_ns / 4;
-  if (is_ahead || line->committed >= 0) note_age(*line, age_ns);
-  line->was_ahead |= is_ahead;
-  line->committed = is_ahead ? offset.offset : -1;
-  line->committed_ns = now_ns_;
+  const Commit before =
+      std::exchange(line->commit, {offset.offset, now_ns_, age_ns >= least_.lag_ns / 4});
+  const bool is_regular =
+      offset.offset > before.offset && now_ns_ - before.time_ns >= kSecondNs / 2;
+  const bool was_ahead = line->is_ahead;
+  line->is_ahead = line->commit.is_old && (was_ahead || (before.is_old && is_regular));
+  if ((line->is_ahead && is_regular) || (was_ahead && !line->is_ahead)) note_age(*line, age_ns);
+  line->was_ahead |= line->is_ahead;
 }
 
 void Waits::on(const Moment& moment, const history::CommitSent& event) {

@@ -96,7 +96,8 @@ void SentRecords::on(const Moment& moment, const history::SendFailed& event) {
 }
 
 void SentRecords::on(const Moment& moment, const history::SendUnknown& event) {
-  resolve(moment, event.send_id);
+  if (resolve(moment, event.send_id).first != nullptr && event.error == history::kSentAgain)
+    --counts_[moment.header.node].sent;
 }
 
 void SentRecords::on(const Moment& moment, const history::SendRefused& event) {

@@ -16,6 +16,7 @@
 #include "broker/history/programs.h"
 #include "broker/history/reads.h"
 #include "broker/history/sends.h"
+#include "broker/history/sent_again.h"
 #include "broker/history/traffic.h"
 #include "broker/history/transactions.h"
 #include "broker/history/work.h"

@@ -23,6 +23,7 @@ struct WaitCounts {
   int64_t lag_max_ns = 0;  // between the ack of a record and its read
   // What the traffic of programs cannot show, by client.
   std::map<std::string, int64_t> unsure_reads_ns;  // it has stopped to fetch, or waits for so long
+  std::vector<Wait> pauses;  // of a regular writer: its send() has blocked, or it had no records
   std::map<size_t, std::vector<Silence>> seen_writes;  // by line: its waits of a second or more
 };
 
@@ -43,6 +44,11 @@ class Waits {
     int64_t last_ns = 0;
     int64_t gap_max_ns = 0;
   };
+  struct Commit {
+    Offset offset = -1;
+    int64_t time_ns = 0;
+    bool is_old = false;  // the record at this offset had been fetched, and had waited for long
+  };
   // One activity of a party in one partition, or in none.
   struct Line {
     // Returns whether the party certainly still waits.
@@ -58,9 +64,10 @@ class Waits {
     bool is_queue = false;      // a worker has received records
     bool needs_copies = false;  // acks=all
     bool has_expired = false;   // records seem to have expired inside the library
-    bool was_ahead = false;     // its commits have shown that fetched records waited in the library
-    Offset committed = -1;      // by a program; only while such records wait
-    int64_t committed_ns = 0;
+    // Its commits show that fetched records wait in its library: now, and at any time.
+    bool is_ahead = false;
+    bool was_ahead = false;
+    Commit commit{};        // the latest of a program
     Offset position = 0;    // after the newest record that has been read
     int64_t since_ns = -1;  // -1: it does not wait
     int64_t sign_ns = 0;    // when it was last known to wait
@@ -89,7 +96,7 @@ class Waits {
   void on(const Moment& moment, const history::SendInvoked& event);
   void on(const Moment& moment, const history::SendAcked& event);
   void on(const Moment& moment, const history::SendFailed&) { fail(moment, &Refusals::refused); }
-  void on(const Moment& moment, const history::SendUnknown&) { fail(moment, &Refusals::in_doubt); }
+  void on(const Moment& moment, const history::SendUnknown& event);
   void on(const Moment& moment, const history::SendRefused& event);
   void on(const Moment& moment, const history::SendRetried& event);
   void on(const Moment& moment, const history::IdentityWanted&) { ask(coordinator_line(moment)); }

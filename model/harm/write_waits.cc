@@ -44,10 +44,16 @@ void Waits::note_pace(Line& line, int64_t sent_ns) {
   Pace& pace = line.pace;
   const int64_t gap_ns = sent_ns - pace.last_ns;
   const bool is_held = now_ns_ - sent_ns >= kSecondNs;
-  if (is_held && pace.sends >= kSendsMin && gap_ns > 2 * pace.gap_max_ns + kSecondNs) {
-    line.has_expired = true;
-    const int64_t usual_ns = (pace.last_ns - pace.first_ns) / (pace.sends - 1);
-    begin(line, std::max(pace.last_ns + usual_ns, line.served_ns));
+  const int64_t usual_ns = (pace.last_ns - pace.first_ns) / std::max<int64_t>(1, pace.sends - 1);
+  // Random arrivals leave a gap of 8 times the mean once in 3,000 records.
+  if (pace.sends >= kSendsMin &&
+      gap_ns > std::max(2 * pace.gap_max_ns, 8 * usual_ns) + (is_held ? kSecondNs : kStallMinNs)) {
+    const int64_t from_ns = std::max(pace.last_ns + usual_ns, line.served_ns);
+    line.has_expired |= is_held;
+    if (is_held)
+      begin(line, from_ns);
+    else if (now_ns_ - from_ns >= kStallMinNs)
+      counts_.pauses.push_back({line.number, from_ns, now_ns_ - from_ns});
     pace.first_ns += gap_ns;
   } else if (pace.sends > 0) {
     pace.gap_max_ns = std::max(pace.gap_max_ns, gap_ns);
@@ -67,6 +73,7 @@ void Waits::on(const Moment& moment, const history::SendAcked& event) {
     const int64_t sent_ns = step.record->sent_ns;
     // A library keeps the order of a partition, so it has given up the older records.
     if (line->is_inferred && !line->sent_ns.empty() && *line->sent_ns.begin() < sent_ns) {
+      line->has_expired |= now_ns_ - sent_ns >= kSecondNs;
       line->sent_ns.erase(line->sent_ns.begin(), line->sent_ns.lower_bound(sent_ns));
       const int64_t resumed_ns = line->quiet.from_ns + line->quiet.length_ns;
       if (line->quiet.length_ns > 0 && resumed_ns <= sent_ns) {
@@ -86,6 +93,16 @@ void Waits::on(const Moment& moment, const history::SendAcked& event) {
     now.latency_ns = std::max(now.latency_ns, now_ns_ - sent_ns);
   }
   if (event.offset >= 0) grow(*step.log, next_offset(event.offset));
+}
+
+// A record that is sent again under another identity goes on waiting.
+void Waits::on(const Moment& moment, const history::SendUnknown& event) {
+  if (event.error != history::kSentAgain) return fail(moment, &Refusals::in_doubt);
+  Line* const line = sent_line(moment);
+  if (line == nullptr) return;
+  const auto sent = line->sent_ns.find(records_.step().record->sent_ns);
+  if (sent != line->sent_ns.end()) line->sent_ns.erase(sent);
+  line->sign_ns = now_ns_;
 }
 
 void Waits::fail(const Moment& moment, uint64_t Refusals::* count) {

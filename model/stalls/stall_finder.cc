@@ -185,7 +185,12 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   return main_causes(causes);
 }
 
-std::vector<Stall> StallFinder::explain(const std::vector<Wait>& waits) const {
+std::vector<Stall> StallFinder::explain(const WaitCounts& counts) const {
+  std::vector<Wait> waits = counts.waits;
+  for (const Wait& pause : counts.pauses) {
+    const Cause cause = causes_of(pause).front();
+    if (is_of_cluster(cause) && 2 * cause.length_ns > pause.length_ns) waits.push_back(pause);
+  }
   std::vector<Stall> stalls;
   for (const Wait& wait : waits) {
     const Line& line = waits_.lines()[wait.line];

@@ -32,8 +32,9 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const history::FaultHealed& event);
   void on(const Moment& moment, const history::TailStarted& event);
 
-  // Returns these waits with their causes, the longest first.
-  std::vector<Stall> explain(const std::vector<Wait>& waits) const;
+  // Returns the waits with their causes, the longest first. The pause of a program is among them if
+  // its partition was unavailable for most of that time.
+  std::vector<Stall> explain(const WaitCounts& counts) const;
   // Describes a wait that began before this time and still lasts. Returns "" if there is none.
   std::string wait_since(int64_t time_ns) const;
   // Returns ClientAccount::unseen_ns, by client.

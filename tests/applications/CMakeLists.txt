@@ -20,6 +20,15 @@ set_tests_properties(applications.java applications.beside_java applications.kaf
 add_test(NAME applications.findings COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/findings_test.py"
          $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients")
 set_tests_properties(applications.findings PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 1800 COST 90)
+foreach(part Witnesses Drivers Options Table Kafka)
+  add_test(NAME libraries.${part} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/libraries_test.py"
+           $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients" ${part})
+  set_tests_properties(libraries.${part} PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 900 COST 60)
+endforeach()
+set_tests_properties(libraries.Kafka PROPERTIES LABELS "clients;other-registries")
+add_test(NAME applications.measured COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/measured_test.py"
+         $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients")
+set_tests_properties(applications.measured PROPERTIES LABELS clients TIMEOUT 600 COST 60)
 add_test(NAME applications.hunt COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/hunt_test.py")
 set_tests_properties(applications.hunt PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/analysis/python")
 add_test(NAME applications.plain_container COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/plain_container_test.py"

@@ -95,9 +95,9 @@ def experienced(printed: str) -> Json:
         # A failed record has waited until its partition worked again. Only an ack shows the partition.
         for (_, before), (acked, since) in zip(each, each[1:], strict=False):
             writes += [acked - time for time in failed if before < time < since and acked - since > 1][:1]
-    # After a loss, an offset has a second record.
-    reads = [next((time for time in times if time > acked_at[place][-1] - 1), 0) - acked_at[place][-1]
-             for place, times in read_at.items() if place in acked_at]
+    # After a loss, an offset has a second record, with another timestamp.
+    reads = [times[0] - max(acked for acked in [0.0, *acked_at[place[:3]]] if acked < times[0] + 1)
+             for place, times in read_at.items() if min(acked_at.get(place[:3], [1e9])) < times[0] + 1]
     return {"sent": len(sent), "acked": sum(map(len, acks.values())), "failed": len(failed), "read": len(read_at),
             "writes": max(writes), "reads": max([0, *reads])}
 

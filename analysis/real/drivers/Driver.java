@@ -129,7 +129,7 @@ public class Driver {
       if (producer != null) producer.beginTransaction();
       Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
       for (ConsumerRecord<String, String> record : records) {
-        System.out.println("record " + record.topic() + " " + record.partition() + " " + record.offset());
+        System.out.println("record " + record.topic() + " " + record.partition() + " " + record.offset() + " " + record.timestamp());
         Thread.sleep(number("record_ns") / 1_000_000, (int) (number("record_ns") % 1_000_000));
         if (producer != null) send(job.get("to"), null, record.key());
         ends.put(new TopicPartition(record.topic(), record.partition()), new OffsetAndMetadata(record.offset() + 1));

@@ -27,6 +27,7 @@ class Record(NamedTuple):
     topic: str
     partition: int
     offset: int
+    timestamp: int
     key: bytes | None
 
 
@@ -81,7 +82,7 @@ class Librdkafka:
         for each in found:
             if each.error() and each.error().fatal():
                 raise self.kafka.KafkaException(each.error())
-        return [Record(each.topic(), each.partition(), each.offset(), each.key()) for each in found if not each.error()]
+        return [Record(each.topic(), each.partition(), each.offset(), each.timestamp()[1], each.key()) for each in found if not each.error()]
 
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = [self.kafka.TopicPartition(*place, end) for place, end in ends.items()]
@@ -150,7 +151,7 @@ class KafkaPython:
             found = self.consumer.poll(timeout_ms=500)
         except self.kafka.errors.KafkaTimeoutError:
             return []
-        return [Record(each.topic, each.partition, each.offset, each.key) for some in found.values() for each in some]
+        return [Record(each.topic, each.partition, each.offset, each.timestamp, each.key) for some in found.values() for each in some]
 
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = {self.kafka.TopicPartition(*place): self.kafka.structs.OffsetAndMetadata(end, "", -1) for place, end in ends.items()}
@@ -248,7 +249,7 @@ def consume() -> None:
         if records and library.producer is not None:
             library.producer.begin_transaction()
         for record in records:
-            witness("record", *record[:3])
+            witness("record", *record[:4])
             time.sleep(int(JOB["record_ns"]) / 1e9)
             if library.producer is not None:
                 send(JOB["to"], None, record.key)

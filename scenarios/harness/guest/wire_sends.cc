@@ -12,6 +12,7 @@
 #include "broker/client/record_identity.h"
 #include "broker/history/programs.h"
 #include "broker/history/sends.h"
+#include "broker/history/sent_again.h"
 #include "broker/wire/record.h"
 #include "broker/wire/record_batch.h"
 
@@ -112,16 +113,20 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
     if (known == sent_.end()) {
       known = sent_.emplace(identity,
                             Known{.sent = {producer, ++last_ids_[producer]}, .given_up = given_up});
+      const bool is_repeat =
+          is_idempotent && !view->is_transactional() &&
+          replaces_open(identity, record->timestamp_in(*view), known->second.sent);
       note_delay(batch, record->timestamp_in(*view));
       open_.emplace(known->second.sent, known);
-      const EventId send = emit(probe_, producer,
-                                history::SendInvoked{.send_id = known->second.sent.id,
-                                                     .topic = batch.partition.topic,
-                                                     .partition = batch.partition.partition,
-                                                     .digest = digest,
-                                                     .acks = request.acks,
-                                                     .is_idempotent = is_idempotent,
-                                                     .promises_order = is_idempotent});
+      const EventId send =
+          emit(probe_, producer,
+               history::SendInvoked{.send_id = known->second.sent.id,
+                                    .topic = batch.partition.topic,
+                                    .partition = batch.partition.partition,
+                                    .digest = digest,
+                                    .acks = request.acks,
+                                    .is_idempotent = is_idempotent,
+                                    .promises_order = is_idempotent && !is_repeat});
       note_age(batch.partition, record->timestamp_in(*view), producer, send);
       // After an abort, a program has to send the records of a transaction again.
       if (!view->is_transactional()) note_content(batch.partition.topic, *record, producer, send);
@@ -132,6 +137,20 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
   if (is_retry)
     emit(probe_, producer, history::SendRetried{batch.partition.topic, batch.partition.partition});
   return batch;
+}
+
+// Brokers cannot recognize such a retry, so checkers see a new send. It counts as one record.
+bool WireSends::replaces_open(const Identity& identity, int64_t timestamp_ms, const Sent& sent) {
+  const Sent before =
+      std::exchange(latest_[{identity.partition, identity.digest, timestamp_ms}], sent);
+  const auto open = open_.find(before);
+  if (open == open_.end()) return false;
+  const Identity& earlier = open->second->first;
+  if (earlier.producer == identity.producer && earlier.epoch == identity.epoch) return false;
+  open_.erase(open);
+  emit(probe_, before.producer,
+       history::SendUnknown{.send_id = before.id, .error = std::string(history::kSentAgain)});
+  return true;
 }
 
 // A library sets the timestamp in send(), unless the program has chosen one. It counts only if
@@ -239,6 +258,7 @@ void WireSends::on_end() {
          history::SendUnknown{.send_id = sent.id, .error = "the process has ended"});
   open_.clear();
   sent_.clear();
+  latest_.clear();
 }
 
 }  // namespace faultline::scenarios

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -85,6 +86,8 @@ class WireSends final : public WireListener {
                    TopicPartition partition, const Slice& records);
   void note_content(const std::string& topic, const wire::RecordView& record, uint64_t producer,
                     EventId send);
+  // Returns whether the record repeats an open one that has another producer id or epoch.
+  bool replaces_open(const Identity& identity, int64_t timestamp_ms, const Sent& sent);
   void note_delay(const Batch& batch, int64_t timestamp_ms);
   void note_age(const TopicPartition& partition, int64_t timestamp_ms, uint64_t producer,
                 EventId send);
@@ -102,6 +105,8 @@ class WireSends final : public WireListener {
   // duplicate.
   Sends sent_;
   std::map<Sent, Sends::iterator> open_;  // records that have had no response yet
+  // The latest send of each record of an idempotent producer: by partition, digest and timestamp.
+  std::map<std::tuple<TopicPartition, uint64_t, int64_t>, Sent> latest_;
   std::map<uint64_t, int64_t> last_ids_;  // by producer
 };
 

@@ -75,7 +75,13 @@ class Adviser {
       lower_to(meaning,
                std::max({int64_t{10'000}, 3 * client_integer(client, "heartbeat.interval.ms"),
                          broker_integer(scenario_, "group.min.session.timeout.ms")}));
-    if (!is_member && !stall_.clients.contains(client.id)) return;
+    // A reader waits for the same silent leader, which shows only once the writes have resumed.
+    const bool shares_leader =
+        client.is_program() && client.type != ClientType::kProducer &&
+        std::ranges::any_of(stall_.partitions, [&](const TopicPartition& each) {
+          return std::ranges::count(client.topics, each.topic) > 0;
+        });
+    if (!is_member && !shares_leader && !stall_.clients.contains(client.id)) return;
     if (meaning == "reconnect.backoff.max.ms" && client.is_program()) lower_to(meaning, 1000);
     if (meaning != "request.timeout.ms" || !lower_to(meaning, kRequestTimeoutMs)) return;
     // A shorter timeout causes more retries, and each may store its records again.

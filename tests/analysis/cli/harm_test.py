@@ -76,6 +76,45 @@ class Harm(unittest.TestCase):
         self.assertEqual(33, self.harmed("queue-skips.json")["account"]["q"]["skipped"])
         self.assertIn("UNREAD 51 ", self.harmed("queue-deleted.json")["text"])
 
+    def queue(self, worker, *faults, **keys):
+        (self.folder / "a.json").write_text(json.dumps({
+            "version": 1, "cluster": {"brokers": 3}, "topics": {"jobs": {}}, "until": {"time": "40s"}, "faults": {"timeline": list(faults)},
+            "clients": [{"id": "p", "type": "producer", "topic": "jobs", "rate": "5/s", "start": "10s", "stop": "30s", **keys},
+                        {"id": "w", "count": 2, "type": "share-consumer", "topic": "jobs", "config": {"group.id": "g"}, **worker}]}))
+        return run(self.folder / "a.json")
+
+    def test_a_queue_counts_records_and_not_markers(self):
+        result = self.queue({}, config={"transactional.id": "till"})
+        self.assertEqual([result["account"]["p"]["acked"]] * 2,
+                         [sum(each.get("read", 0) for each in result["account"].values()), result["queues"][0]["delivered"]])
+
+    def test_records_that_a_queue_gives_up_get_a_headline(self):
+        result = self.queue({"config": {"group.id": "g", "application.release.every": 10}})
+        self.assertRegex(result["text"], f"UNREAD {result['account']['p']['acked'] // 10} .* group g\nbecause the queue gave them up")
+
+    def test_the_waits_of_a_queue_have_their_causes(self):
+        self.assertEqual("slow-reader", self.queue({"record_time": "1s"})["stalls"][0]["cause"])
+        hung = self.queue({"record_time": "350ms"}, {"at": "20s", "kind": "pause", "node": "w1", "for": "40s"})
+        self.assertRegex(hung["text"], "late by up to .*\nbecause .*(no worker had finished them|lock.duration)")
+
+    def test_a_wait_needs_no_cause(self):
+        (self.folder / "a.json").write_text(json.dumps({
+            "version": 1, "rules": "kafka-4.4", "cluster": {"brokers": 3}, "topics": {"jobs": {"partitions": 3, "replication": 3}},
+            "clients": [{"id": "p", "type": "producer", "topic": "jobs", "rate": "5/s"},
+                        {"id": "c", "type": "consumer", "topic": "jobs", "config": {"group.id": "g"}}],
+            "errors": [{"api": "OffsetCommit", "error": "REBALANCE_IN_PROGRESS", "at": "10s", "times": 1000}], "until": {"time": "60s"}}))
+        self.assertGreater(max(each["ms"] for each in run(self.folder / "a.json")["stalls"] if each["what"] == "commits"), 40000)
+
+    def test_a_stream_that_reads_inputs_again_repeats_results(self):
+        result = self.harmed("stream-repeats.yaml")
+        self.assertEqual(result["account"]["s"]["acked"] - result["account"]["p"]["acked"], result["harm"]["processed_twice"])
+        self.assertRegex(result["text"], "REPEATED [1-9].*\nbecause .*at_least_once")
+
+    def test_false_alarms_of_drawn_scenarios_are_harm(self):
+        for name, label in (("lost-queue-state", "UNREAD"), ("overworked-transaction", "REFUSED"), ("deleted-before-the-stream", "UNREAD")):
+            self.assertIn(label, self.harmed(f"drawn-{name}.json")["text"])
+        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)certificate expired.*no write was acknowledged")
+
     def test_a_trickle_of_acks_hides_no_delay(self):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")
         self.assertEqual(1, result["code"])
@@ -126,6 +165,7 @@ def is_broken_beside_bystanders(file):
     scenario.setdefault("topics", {})["unused"] = {"config": {"unclean.leader.election.enable": True}}
     if "share-consumer" not in printed:
         scenario["cluster"].setdefault("config", {})["share.coordinator.state.topic.replication.factor"] = 99
+        scenario["cluster"]["config"] |= {"group.share.min.session.timeout.ms": 5000, "group.share.session.timeout.ms": 5001}
     scenario["clients"].append({"id": "idle", "type": "consumer", "topic": "unused"})
     scenario.setdefault("faults", {}).setdefault("timeline", []).append({"at": "1ms", "kind": "clock_step", "by": "1h", "node": "idle"})
     scenario.setdefault("errors", []).append({"api": "Fetch", "client": "idle", "error": "disconnect"})

@@ -342,6 +342,38 @@ TEST(Account, silence_counts_while_something_waits) {
   }
 }
 
+// The reader waits for half a minute, but the record that it waits for does not exist any more.
+TEST(Account, a_wait_for_a_lost_record_is_no_stall) {
+  for (const int64_t survivor : {2, 3}) {
+    Story story(with_clients());
+    story.tell(Story::kConsumer, history::ClientStarted{});
+    story.open();
+    story.write(1, 0);
+    story.read(1, 0, {1});
+    story.write(2, 1);
+    story.time_ns += 30'000 * kMs;
+    if (survivor == 3) {
+      story.send(3);
+      story.client_ack(3, 1);
+    }
+    story.read(2, 1, {survivor});
+    audit(story, 0, {1, survivor});
+    const CheckReport report = story.end();
+    EXPECT_EQ(report.stalls.size(), survivor == 2 ? 1U : 0U);
+    EXPECT_EQ(report.harm().lost, survivor == 2 ? 0U : 1U);
+  }
+}
+
+TEST(Account, a_rejected_deletion_excuses_no_loss) {
+  Story story(with_clients());
+  story.open();
+  for (int64_t id = 1; id <= 2; ++id) story.write(id, id - 1);
+  story.tell(kAudit, history::OperationAsked{"delete-topic", "orders", ""});
+  story.tell(kAudit, history::OperationRejected{"delete-topic orders", "TOPIC_DELETION_DISABLED"});
+  audit(story, 0, {1});
+  EXPECT_EQ(story.end().harm(), Harm{.lost = 1});
+}
+
 TEST(Account, one_partition_may_be_silent_while_another_goes_on) {
   Story story(with_clients("readers"));
   story.open();

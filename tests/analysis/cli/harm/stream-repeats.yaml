@@ -1,0 +1,13 @@
+# An at-least-once stream is killed between its results and their commit.
+version: 1
+cluster: {brokers: 1}
+topics: {orders: {}, copies: {}}
+streams:
+  copy: {from: orders, to: copies, config: {processing.guarantee: at_least_once, commit.interval.ms: 20000}}
+clients:
+  - {id: p, type: producer, topic: orders, rate: 10/s, stop: 20s}
+  - {id: s, type: stream, run: copy}
+faults:
+  timeline:
+    - {at: 15s, kind: kill, node: s, restart_after: 1s}
+until: {time: 30s, settle: 90s}
