@@ -104,14 +104,12 @@ std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
   if (changes_quorum)
     lines.emplace_back("operations: the controllers of real nodes are fixed when they start");
   for (const scenarios::Client& client : scenario.clients)
-    if (client.type == scenarios::ClientType::kApplication)
+    if (client.is_program())
       lines.push_back(fmt::format(
-          "clients.{}: applications run only with simulated brokers; start your program yourself "
-          "for real ones",
-          client.id));
-    else if (client.is_program())
-      lines.push_back(
-          fmt::format("clients.{}.library: drivers run only with simulated brokers", client.id));
+          "clients.{}: {} run only with simulated brokers; start your program yourself for real "
+          "ones",
+          client.id,
+          client.type == scenarios::ClientType::kApplication ? "applications" : "drivers"));
   for (const scenarios::Client& client : scenario.clients)
     if (client.type == scenarios::ClientType::kStream)
       lines.push_back(

@@ -33,7 +33,9 @@ Harm CheckReport::harm() const {
 }
 
 bool CheckReport::has_harm() const {
-  const auto is_unseen = [](const ClientAccount& each) { return each.unseen_ns >= kStallMinNs; };
+  const auto is_unseen = [](const ClientAccount& each) {
+    return std::max(each.unseen_ns, each.unsure_reads_ns) >= kStallMinNs;
+  };
   return harm() != Harm{} || !stalls.empty() || std::ranges::any_of(account, is_unseen) ||
          std::ranges::any_of(properties,
                              [](const PropertyResult& each) { return !each.permissions.empty(); });

@@ -13,7 +13,8 @@ int64_t Waits::age_at(const Line& line, Offset offset) const {
   if (first == ends.end()) return 0;
   const int64_t age_ns = now_ns_ - std::max(first->second, states_[line.party->number].wanted_ns);
   // A program outside any group may not have wanted the record before.
-  return line.is_inferred ? std::min(age_ns, now_ns_ - line.since_ns) : age_ns;
+  return line.is_inferred && line.since_ns >= 0 ? std::min(age_ns, now_ns_ - line.since_ns)
+                                                : age_ns;
 }
 
 int64_t Waits::age_of(const Line& line) const {
@@ -63,7 +64,18 @@ void Waits::keep_backlog(Line& line, bool is_endless) {
 // oldest record that it waits for. Drops a wait for records that turned out to be lost or aborted.
 uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns) {
   age_ns = 0;
-  if (state_of(*line.party).wanting.empty()) return 0;
+  const PartyState& party = state_of(*line.party);
+  if (party.wanting.empty()) {
+    // The program has closed its consumer but runs on, on purpose or after an error.
+    if (party.left_ns >= 0)
+      note_unsure(*line.party, std::min(now_ns_ - party.left_ns, age_at(line, line.position)));
+    return 0;
+  }
+  // It has fetched on without committing, as librdkafka does for a program that hangs.
+  if (const int64_t length_ns = now_ns_ - party.uncommitted_ns;
+      setup_of(line).is_opaque() && party.commits > 0 && party.uncommitted_ns >= 0 &&
+      length_ns > 3 * party.commit_delay_ns)
+    note_unsure(*line.party, length_ns);
   // A program that has just committed far behind its fetches has not processed the rest.
   if (line.is_ahead && now_ns_ - line.commit.time_ns < kStallMinNs &&
       age_at(line, line.commit.offset) >= 2 * kStallMinNs) {
@@ -73,11 +85,11 @@ uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& ag
       age_ns = age_at(line, first->offset) - (now_ns_ - line.commit.time_ns);
     return static_cast<uint64_t>(wanted.end() - first);
   }
-  const auto next = std::ranges::lower_bound(wanted, line.position, {}, &WantedRecord::offset);
+  auto next = std::ranges::lower_bound(wanted, line.position, {}, &WantedRecord::offset);
+  while (line.is_queue && next != wanted.end() && next->is_deleted) ++next;  // it has skipped them
   if (next == wanted.end() || next->offset >= logs_[line.log->number].end) line.since_ns = -1;
   if (line.since_ns >= 0 && line.is_inferred) {
-    int64_t& unsure_ns = counts_.unsure_reads_ns[setup_of(line).name];
-    unsure_ns = std::max(unsure_ns, now_ns_ - line.since_ns);
+    note_unsure(*line.party, now_ns_ - line.since_ns);
     return 0;
   }
   if (line.since_ns >= 0) age_ns = age_at(line, next->offset);
@@ -92,6 +104,11 @@ uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& ag
   return line.since_ns < 0 ? 0 : static_cast<uint64_t>(wanted.end() - next);
 }
 
+void Waits::note_unsure(const Party& party, int64_t length_ns) {
+  int64_t& unsure_ns = counts_.unsure_reads_ns[parties_.clients().at(party.clients.back()).name];
+  unsure_ns = std::max(unsure_ns, length_ns);
+}
+
 WaitCounts Waits::count(const std::vector<WantedRecords>& wanted) const {
   return Waits(*this).close(wanted);
 }
@@ -103,7 +120,7 @@ WaitCounts Waits::close(const std::vector<WantedRecords>& wanted) && {
     int64_t age_ns = line.is_sure() ? age_of(line) : 0;
     if (line.activity == Activity::kReads) {
       left[line.party->number] += close_reads(line, wanted[line.log->number], age_ns);
-      if (age_ns >= kStallMinNs) behind.insert(line.party->number);
+      if (age_ns >= kStallMinNs + setup_of(line).fetch_wait_ns) behind.insert(line.party->number);
     }
     if (age_ns > 0) note_age(line, age_ns);
     end(&line, /*is_served=*/false);

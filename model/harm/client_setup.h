@@ -36,9 +36,8 @@ struct ClientSetup {
   int64_t commit_interval_ns = 0;  // if it commits automatically
   int64_t record_ns = 0;           // the time that it works on each record
   int64_t first_send_ns = 0;       // how late after its start a producer may have its first record
-  // Of a worker of a queue (KIP-932).
-  int64_t deliveries_max = 0;  // 0: it is no worker
-  bool starts_at_end = false;  // share.auto.offset.reset=latest
+  int64_t deliveries_max = 0;      // of a worker of a queue (KIP-932); otherwise 0
+  bool starts_at_end = true;  // false: it wants all records, as with auto.offset.reset=earliest
 };
 using ClientSetups = std::map<int32_t, ClientSetup>;  // by node
 

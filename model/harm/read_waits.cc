@@ -41,7 +41,7 @@ void Waits::await(Line& line) {
   const PartyState& party = state_of(*line.party);
   if (line.position >= end || line.since_ns >= 0) return;
   // A new queue ignores the records from before its start.
-  if (!line.is_queue && setup_of(line).starts_at_end &&
+  if (!line.is_queue && setup_of(line).deliveries_max > 0 && setup_of(line).starts_at_end &&
       (party.wanting.empty() || now_ns_ < party.wanted_ns + kStartsWithinNs))
     line.position = end;
   else if (line.is_open && !party.wanting.empty())
@@ -64,6 +64,21 @@ void Waits::read(const Moment& moment, const SeenLog& log, Offset end, int64_t w
 }
 
 // --- consumers ---
+
+bool Waits::reads_at_once(const Moment& moment) {
+  const ClientSetup& setup = *parties_.setup_of(moment);
+  return setup.is_program ? !state_of(*parties_.reader_of(moment)).reports_work
+                          : setup.record_ns == 0;
+}
+
+// The fetches of a driver run ahead of its work.
+void Waits::on(const Moment& moment, const history::PositionReset& event) {
+  if (parties_.setup_of(moment) == nullptr || !state_of(*parties_.reader_of(moment)).reports_work)
+    return;
+  const SeenLog& log = records_.log(event.topic, event.partition);
+  const Receipts::Receipt before = receipts_.at(*parties_.reader_of(moment), log, event.offset - 1);
+  if (before.times == 0) read(moment, log, std::min(event.offset, state_of(log).end));
+}
 
 // The groups and topics of a user's program are known only now.
 void Waits::on(const Moment& moment, const history::GroupAssigned& event) {
@@ -92,6 +107,7 @@ void Waits::on(const Moment& moment, const history::GroupRevoked& event) {
   if (setup == nullptr || !setup->is_opaque() || event.reason != "left") return;
   const Party& party = *parties_.reader_of(moment);
   state_of(party).wanting.erase({moment.header.node, moment.header.entity});
+  state_of(party).left_ns = now_ns_;
   leave(party);
 }
 
@@ -106,7 +122,8 @@ void Waits::on(const Moment& moment, const history::FetchSent& event) {
     line.is_open = true;
     line.sign_ns = now_ns_;
   }
-  read(moment, log, std::min(event.offset, state_of(log).end));
+  if (!setup->is_program || reads_at_once(moment))
+    read(moment, log, std::min(event.offset, state_of(log).end));
 }
 
 void Waits::on(const Moment& moment, const history::Polled& event) {
@@ -119,18 +136,19 @@ void Waits::on(const Moment& moment, const history::Polled& event) {
   // A program outside any group wants more only if it fetches again.
   Line* const line = find_line(*parties_.reader_of(moment), Activity::kReads, &log);
   if (line != nullptr && line->is_inferred) line->is_open = false;
-  if (setup->record_ns == 0 || setup->is_program) read(moment, log, end);
+  if (reads_at_once(moment)) read(moment, log, end);
 }
 
 void Waits::on(const Moment& moment, const history::PassedOver& event) {
   const ClientSetup* const setup = parties_.setup_of(moment);
-  if (setup != nullptr && (setup->record_ns == 0 || setup->is_program))
+  if (setup != nullptr && reads_at_once(moment))
     read(moment, records_.log(event.topic, event.partition), event.end_offset);
 }
 
 void Waits::on(const Moment& moment, const history::WorkBegan& event) {
   const Party* const party = parties_.reader_of(moment);
   if (party == nullptr) return;
+  state_of(*party).reports_work = parties_.setup_of(moment)->is_program;
   // It sends no commit while it works.
   Line* const commits = find_line(*party, Activity::kCommits, nullptr);
   if (commits != nullptr && commits->since_ns > now_ns_)
@@ -207,7 +225,7 @@ void Waits::on(const Moment& moment, const history::CommitSent& event) {
   const Party* const party = parties_.reader_of(moment);
   if (party == nullptr) return;
   Line& line = line_of(*party, Activity::kCommits, nullptr);
-  if (parties_.setup_of(moment)->is_program)
+  if (parties_.setup_of(moment)->is_program && reads_at_once(moment))
     for (const history::GroupOffset& each : event.offsets) note_processed(*party, each);
   PartyState& state = state_of(*party);
   const int64_t delay_ns = now_ns_ - std::exchange(state.uncommitted_ns, -1);

@@ -32,7 +32,7 @@ void Receipts::on(const Moment& moment, const history::ClientStarted&) {
   const ClientSetup* const setup = parties_.setup_of(moment);
   if (setup == nullptr) return;
   clients_[moment.header.node].is_at_work = true;
-  if (setup->deliveries_max > 0)
+  if (!setup->is_opaque())
     began_.emplace(std::pair(parties_.reader_of(moment)->number, ""), moment.header.time_ns);
 }
 
@@ -78,6 +78,8 @@ void Receipts::on(const Moment& moment, const history::PositionReset& event) {
     // If a partition was added later and auto.offset.reset is latest, the group misses what was
     // written there since the group began.
     progress->known_ns = now_ns - began_ns > kStartsWithinNs ? began_ns : now_ns;
+    if (!parties_.setup_of(moment)->starts_at_end)
+      progress->known_ns = began_[{progress->party->number, ""}];
   }
   progress->position = event.offset;
   progress->reader = moment.header.node;
@@ -123,8 +125,10 @@ void Receipts::on(const Moment& moment, const history::RecordsDropped& event) {
 }
 
 void Receipts::on(const Moment& moment, const history::WorkBegan& event) {
-  if (parties_.setup_of(moment) != nullptr)
-    clients_[moment.header.node].worked += static_cast<uint64_t>(event.records);
+  if (parties_.setup_of(moment) == nullptr) return;
+  Client& client = clients_[moment.header.node];
+  client.worked += static_cast<uint64_t>(event.records);
+  client.busy_until_ns = moment.header.time_ns + event.duration_ns;
 }
 
 // --- queues ---
@@ -173,7 +177,7 @@ void Receipts::count_gaps(const Progress& progress, const WantedRecords& wanted,
     if (is_received) reader = receipt.reader;
     is_passed |= is_received;
     // A queue delivers records again and in any order, so young ones may still come.
-    if (progress.is_queue && end_ns - record.acked_ns < kStallMinNs) continue;
+    if (progress.is_queue && !receipt.is_last && end_ns - record.acked_ns < kStallMinNs) continue;
     if (is_received && progress.is_queue && !receipt.is_finished) {
       ReadCounts& own = counts[reader];
       if (receipt.is_last)
@@ -181,8 +185,10 @@ void Receipts::count_gaps(const Progress& progress, const WantedRecords& wanted,
       else if (has_workers)
         ++(record.is_deleted ? own.skipped : own.unfinished);
     }
-    if (is_received || receipt.is_passed || (!is_passed && record.offset >= progress.position))
-      continue;
+    // A queue does not tell its workers that records were deleted.
+    const bool is_behind = is_passed || record.offset < progress.position ||
+                           (progress.is_queue && has_workers && record.is_deleted);
+    if (is_received || receipt.is_passed || !is_behind) continue;
     if (record.offset >= progress.begin || record.acked_ns > progress.known_ns)
       ++counts[reader].skipped;
   }
@@ -195,6 +201,12 @@ std::map<int32_t, ReadCounts> Receipts::count(const std::vector<WantedRecords>& 
     ReadCounts& own = counts[node] = client.counts;
     // Fetched records may still be in the buffer of a slow consumer.
     if (client.worked > 0) own.read = std::min(own.read, client.worked);
+    const int64_t record_ns = parties_.clients().at(node).record_ns;
+    if (client.is_at_work && record_ns > 0 && client.busy_until_ns - end_ns >= kStallMinNs) {
+      own.unfinished =
+          std::min(own.read, static_cast<uint64_t>((client.busy_until_ns - end_ns) / record_ns));
+      own.read -= own.unfinished;
+    }
     own.read_again = std::min(own.read_again, own.read);
   }
   for (const auto& [key, progress] : progress_) {

@@ -20,7 +20,7 @@ struct ReadCounts {
   uint64_t read_again = 0;
   uint64_t skipped = 0;
   uint64_t given_up = 0;
-  uint64_t unfinished = 0;  // received by a worker long ago, and not delivered again
+  uint64_t unfinished = 0;  // received, and far from being processed at the end
   uint64_t lag_max = 0;
   // Of a program: `read` and `read_again`, by group and topic.
   std::map<std::pair<std::string, std::string>, std::pair<uint64_t, uint64_t>> parts;
@@ -70,6 +70,7 @@ class Receipts {
     ReadCounts counts;
     bool is_at_work = false;
     uint64_t worked = 0;  // records, if its application takes time for them
+    int64_t busy_until_ns = 0;
   };
   // The progress of a party in one partition.
   struct Progress {
@@ -97,7 +98,7 @@ class Receipts {
   SentRecords& records_;
   IndexedMap<int32_t, Client> clients_;                           // by node
   IndexedMap<std::pair<uint32_t, uint32_t>, Progress> progress_;  // by party and log
-  // When a party began to read a topic. That of a queue is "".
+  // When a party began to read a topic; with "", when it first started.
   std::map<std::pair<uint32_t, std::string>, int64_t> began_;
 };
 

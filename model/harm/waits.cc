@@ -110,7 +110,11 @@ void Waits::note_progress(Activity activity) {
 
 int64_t Waits::total_ns(Activity activity, int64_t from_ns, int64_t to_ns) const {
   const auto index = static_cast<size_t>(activity);
-  int64_t total_ns = std::max<int64_t>(0, to_ns - std::max(from_ns, progress_ns_[index]));
+  // If other writes went on until their producers had no more to send, not all have stopped.
+  const bool is_done = activity == Activity::kWrites && sent_ns_ <= progress_ns_[index] &&
+                       progress_ns_[index] > from_ns + kStallMinNs;
+  int64_t total_ns =
+      is_done ? 0 : std::max<int64_t>(0, to_ns - std::max(from_ns, progress_ns_[index]));
   for (const auto& [gap_from_ns, gap_to_ns] : gaps_[index])
     total_ns = std::max(total_ns, std::min(to_ns, gap_to_ns) - std::max(from_ns, gap_from_ns));
   return total_ns;
@@ -181,6 +185,8 @@ void Waits::on(const Moment& moment, const history::ClientStopped& event) {
     state.has_failed = state.wanting.size() == 1;
     if (state.has_failed) return;
   }
+  for (const Party& party : parties_.all())
+    if (std::ranges::count(party.clients, node) > 0) state_of(party).left_ns = -1;
   for (const Party& party : parties_.all())
     if (std::erase_if(state_of(party).wanting,
                       [&](const ClientKey& each) { return each.first == node; }) > 0)

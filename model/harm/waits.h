@@ -22,7 +22,7 @@ struct WaitCounts {
   std::map<std::string, uint64_t> left_unread;
   int64_t lag_max_ns = 0;  // between the ack of a record and its read
   // What the traffic of programs cannot show, by client.
-  std::map<std::string, int64_t> unsure_reads_ns;  // it has stopped to fetch, or waits for so long
+  std::map<std::string, int64_t> unsure_reads_ns;  // it has stopped to fetch or commit
   std::vector<Wait> pauses;  // of a regular writer: its send() has blocked, or it had no records
   std::map<size_t, std::vector<Silence>> seen_writes;  // by line: its waits of a second or more
 };
@@ -110,6 +110,7 @@ class Waits {
   // read_waits.cc
   void on(const Moment& moment, const history::GroupAssigned& event);
   void on(const Moment& moment, const history::GroupRevoked& event);
+  void on(const Moment& moment, const history::PositionReset& event);
   void on(const Moment& moment, const history::FetchSent& event);
   void on(const Moment& moment, const history::Polled& event);
   void on(const Moment& moment, const history::PassedOver& event);
@@ -143,6 +144,8 @@ class Waits {
     int64_t served_ns = 0;        // its latest ack or new record
     Silence longest;
     std::vector<size_t> lines;
+    bool reports_work = false;  // a driver
+    int64_t left_ns = -1;       // when the last member of a running program left
     // How a program has committed so far.
     int64_t uncommitted_ns = -1;  // its first read since its last commit
     int64_t commits = 0;
@@ -180,6 +183,8 @@ class Waits {
   void grow(const SeenLog& log, Offset end);
   void cut(const SeenLog& log, Offset from);
   void await(Line& line);
+  // Returns whether a record counts as read when it is fetched, and not when the work on it begins.
+  bool reads_at_once(const Moment& moment);
   void read(const Moment& moment, const SeenLog& log, Offset end, int64_t work_ns = 0);
   void note_processed(const Party& party, const history::GroupOffset& offset);
   void expect_commit(const Party& party, const ClientSetup& client, int64_t work_ns);
@@ -187,6 +192,7 @@ class Waits {
   void note_age(Line& line, int64_t age_ns);
   void keep_backlog(Line& line, bool is_endless);
   uint64_t close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns);
+  void note_unsure(const Party& party, int64_t length_ns);
   WaitCounts close(const std::vector<WantedRecords>& wanted) &&;
   // silences.cc
   void note_wait(const Line& line, bool is_served);
@@ -212,6 +218,7 @@ class Waits {
   Timeline timeline_;
   int64_t now_ns_ = 0;
   int64_t looked_ns_ = 0;
+  int64_t sent_ns_ = 0;  // the latest send of any party
 };
 
 }  // namespace faultline::check

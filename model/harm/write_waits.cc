@@ -34,6 +34,7 @@ void Waits::on(const Moment& moment, const history::SendInvoked& event) {
   line->sign_ns = now_ns_;
   line->is_open = true;
   line->needs_copies = event.acks == -1;
+  sent_ns_ = now_ns_;
 }
 
 // A library sends nothing while it knows no leader. If it then sends a record that it has held, and

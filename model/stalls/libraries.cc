@@ -24,8 +24,8 @@ constexpr Library::Setting kJava[] = {
     {"transaction.timeout.ms", "transaction.timeout.ms", 60'000},
 };
 
-// CONFIGURATION.md of librdkafka 2. Only brokers enforce its request.timeout.ms, and the program
-// decides how many records it takes at once.
+// CONFIGURATION.md of librdkafka 2. Only brokers enforce its request.timeout.ms, and only its share
+// consumer obeys max.poll.records.
 constexpr Library::Setting kLibrdkafka[] = {
     {"request.timeout.ms", "socket.timeout.ms", 60'000},
     {"delivery.timeout.ms", "message.timeout.ms", 300'000},

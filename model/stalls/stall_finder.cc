@@ -95,8 +95,17 @@ Cause StallFinder::cause_of(const Line& line) {
                                 line.activity == Activity::kWrites};
   if (line.activity == Activity::kWrites) return causes_.of_writes(waiting);
   if (line.activity == Activity::kCommits) return causes_.of_commits(waiting);
-  waiting.needs_copies = line.position >= watermarks_[*partition];
-  return causes_.of_reads(waiting);
+  waiting.needs_copies = line.position >= logs_[*partition].watermark;
+  Cause cause = causes_.of_reads(waiting);
+  if (!cause && waits_in_vain(line))
+    cause = {Cause::kDenied, "the records had been deleted or lost before they could be read"};
+  return cause;
+}
+
+bool StallFinder::waits_in_vain(const Line& line) const {
+  if (line.activity != Activity::kReads) return false;
+  const Log& log = logs_[cluster().at(line.log->name)];
+  return log.end > 0 && std::max(log.start, line.position) >= log.end;
 }
 
 void StallFinder::publish(const Moment& moment, const Line& line, const Cause& cause,
@@ -142,7 +151,7 @@ std::string StallFinder::wait_since(int64_t time_ns) const {
   for (const size_t number : waits_.waiting()) {
     const Line& line = waits_.lines()[number];
     if (line.since_ns < 0 || line.since_ns >= time_ns || waits_.has_failed(*line.party)) continue;
-    if (line.log != nullptr && line.log->is_doomed) continue;
+    if (line.log != nullptr && (line.log->is_doomed || waits_in_vain(line))) continue;
     // A reader without a start position sends no fetch, so no broker can serve it.
     if (line.activity == Activity::kReads && line.position == 0 &&
         setup_.clients.at(line.party->clients.front()).needs_commit)
@@ -263,13 +272,28 @@ void StallFinder::reject(const Moment& moment, std::string_view error) {
 
 void StallFinder::on(const Moment& moment, const history::BrokerAcked& event) {
   const PartitionState& partition = cluster().at(event);
-  if (event.acks != -1 || partition.is_replaced(moment.header.node)) return;
-  watermarks_[partition] = std::max(watermarks_[partition], next_offset(event.last_offset));
+  if (partition.is_replaced(moment.header.node)) return;
+  Log& log = logs_[partition];
+  log.end = std::max(log.end, next_offset(event.last_offset));
+  if (event.acks == -1) log.watermark = std::max(log.watermark, next_offset(event.last_offset));
 }
 
 void StallFinder::on(const Moment& moment, const history::WatermarkMoved& event) {
   const PartitionState& partition = cluster().at(event);
-  if (partition.leader().node == moment.header.node) watermarks_[partition] = event.offset;
+  if (partition.leader().node != moment.header.node) return;
+  Log& log = logs_[partition];
+  log.watermark = event.offset;
+  log.end = std::max(log.end, event.offset);
+}
+
+void StallFinder::on(const Moment& moment, const history::LogStartMoved& event) {
+  const PartitionState& partition = cluster().at(event);
+  if (partition.leader().node == moment.header.node) logs_[partition].start = event.start_offset;
+}
+
+void StallFinder::on(const Moment&, const TailRemoved& event) {
+  Log& log = logs_[cluster().at(event.log.name())];
+  log.end = std::min(log.end, event.removed.from);
 }
 
 void StallFinder::on(const Moment&, const history::ShareBegan& event) {
@@ -318,7 +342,7 @@ void StallFinder::on(const Moment& moment, const history::ShareReceived& event) 
 
 // These errors do not go away with a retry.
 void StallFinder::on(const Moment& moment, const history::CommitAnswered& event) {
-  if (event.error.contains("AUTH") || event.error.starts_with("UNKNOWN_MEMBER") ||
+  if (event.error.contains("AUTH") || event.error.starts_with("UNKNOWN_") ||
       event.error.contains("TOO_LARGE"))
     causes_.deny(moment.header, moment.header.node, "its commits were rejected: " + event.error);
 }

@@ -26,6 +26,8 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const history::ShareReceived& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::WatermarkMoved& event);
+  void on(const Moment& moment, const history::LogStartMoved& event);
+  void on(const Moment& moment, const TailRemoved& event);
   void on(const Moment& moment, const history::ShareBegan& event);
   void on(const Moment& moment, const history::ShareEnded& event);
   void on(const Moment& moment, const history::FaultInjected& event);
@@ -50,6 +52,12 @@ class StallFinder : public ClusterReader {
     int64_t grown_ns = 0;  // by so much the age of its oldest record has grown meanwhile
     Cause cause;
   };
+  // A partition as its leaders know it.
+  struct Log {
+    Offset start = 0;
+    Offset watermark = 0;
+    Offset end = 0;  // of the acked or committed records
+  };
   struct Past {
     std::vector<Span> spans;
     int64_t age_ns = 0;  // the greatest of the present backlog
@@ -57,6 +65,8 @@ class StallFinder : public ClusterReader {
   };
 
   void reject(const Moment& moment, std::string_view error);
+  // Returns whether the partition has none of the records for which a reader waits any more.
+  bool waits_in_vain(const Line& line) const;
   const Line* queue_line(const std::string& group, const TopicPartition& partition) const;
   Cause cause_of(const Line& line);
   void publish(const Moment& moment, const Line& line, const Cause& cause, int64_t length_ns) const;
@@ -67,8 +77,8 @@ class StallFinder : public ClusterReader {
   const Setup& setup_;
   const Waits& waits_;
   ClientCauses& causes_;
-  std::map<size_t, Past> pasts_;  // by line
-  ByPartition<Offset> watermarks_;
+  std::map<size_t, Past> pasts_;             // by line
+  mutable ByPartition<Log> logs_;            // a look-up adds a missing entry
   std::map<std::string, int64_t> locks_ns_;  // by queue
   std::vector<Timeline::Mark> marks_;
   int64_t now_ns_ = 0;

@@ -97,6 +97,13 @@ class Drivers(Case):
         for library in ("java", "kafka-python"):
             self.agrees(scenario([fault("stop", "b1", 3, at=8)], 12) | {"until": {"time": "12s", "settle": "12s"}}, library)
 
+    def test_a_slow_driver_is_measured_by_its_work(self):
+        played = short(consumer={"count": 1, "record_time": "300ms", "config": {"group.id": ""}})
+        _, text = self.call("run", played, "--clients", "librdkafka", "--json", "--app-output", "printed.txt")
+        run, real = json.loads(text[text.index("{"):text.rindex("}") + 1]), witness.experienced((self.folder / "printed.txt").read_text())
+        self.assertAlmostEqual(real["acked"] - real["read"], run["harm"]["never_processed"], delta=5)
+        self.assertAlmostEqual(real["reads"], run["stalls"][0]["ms"] / 1000, delta=2)
+
 
 class Options(Case):
     def test_check_and_compare_and_replay(self):
@@ -117,7 +124,7 @@ class Options(Case):
                 ("librdkafka", {"producer": {"config": {"plugin.library.paths": "mine"}}}, "do not load other code"),
                 ("librdkafka", {"consumer": {"config": {"fetch.max.wait.ms": 9}}}, "its name in librdkafka is fetch.wait.max.ms"),
                 ("kafka-python", {"consumer": {"config": {"group.protocol": "consumer"}}}, "only the classic protocol"),
-                ("librdkafka", {"consumer": {"type": "share-consumer"}}, "library")):
+                ("librdkafka", {"consumer": {"type": "share-consumer"}}, 'no driver plays "billing1"')):
             code, text = self.call("run", short(**clients), "--clients", library)
             self.assertEqual(64, code, text)
             self.assertIn(words, text)
@@ -163,7 +170,6 @@ class Table(Case):
             return None
         rows = self.rows("kLibrdkafka")
         self.assertEqual(rows, {name: default(name) for name in rows})
-        self.assertIsNone(default("max.poll.records"))
 
     def test_java(self):
         (self.folder / "Defaults.java").write_text("""class Defaults { public static void main(String[] none) {

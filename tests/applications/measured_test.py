@@ -66,7 +66,7 @@ class Writes(unittest.TestCase):
         failed, silence = map(int, re.search(r"failed (\d+) silence (\d+)", result["printed"]).groups())
         self.assertGreater(failed, 100)
         self.assertAlmostEqual(1000 * silence, longest(result, "writes")["ms"], delta=2000)
-        self.assertRegex(result["text"], "(?s)UNSEEN .* lower bounds.*not tested: expect.refused_max")
+        self.assertRegex(result["text"], "(?s)not tested: expect.refused_max.*UNSEEN .* lower bounds")
         self.assertEqual([2, 0], [result["code"], played([], refused_max=0, write_silence_max="20s")["code"]])
 
     def test_a_record_that_was_given_up_stops_waiting(self):
@@ -83,6 +83,11 @@ class Reads(unittest.TestCase):
     def test_a_member_that_stops_reading_breaks_the_limit(self):
         result = run(world(clients=[SHOP], expect={"read_silence_max": "30s"}), "pausing_reader.py")
         self.assertEqual((1, "unexplained"), (result["code"], longest(result, "reads")["cause"]))
+
+    def test_a_program_that_hangs_or_closes_its_consumer_keeps_no_limit(self):
+        for how in ("hang", "close"):
+            result = run(world(seconds=20, clients=[SHOP], expect={"read_silence_max": "10s"}), f"stopping_reader.py {how}")
+            self.assertRegex(result["text"], "(?s)not tested: expect.read_silence_max.*UNSEEN app ran on")
 
     def test_an_assignment_by_topic_ids_breaks_no_promise(self):
         result = run(world(seconds=10, clients=[SHOP]), "new_protocol.py")
@@ -105,7 +110,7 @@ class Reads(unittest.TestCase):
 class Ends(unittest.TestCase):
     def test_a_crash_names_its_exception(self):
         result = run(world(seconds=1, clients=[SHOP]), "-c 'import atexit; atexit.register(print, \"bye\"); {}[7]'")
-        self.assertIn("ENDED 1 client with an error: app\nbecause exit code 1: KeyError: 7\n", result["text"])
+        self.assertIn("ENDED 1 client with an error: app\nbecause exit code 1: KeyError: 7", result["text"])
 
     def test_a_program_that_never_spoke_to_kafka_tests_nothing(self):
         played = world(seconds=1, clients=[SHOP])

@@ -5,6 +5,7 @@ Without --drawn, it plays eight failures with each library, and then with the se
 import argparse
 import collections
 import concurrent.futures
+import itertools
 import json
 import os
 import pathlib
@@ -17,7 +18,6 @@ from typing import Any
 
 Json = dict[str, Any]
 LIBRARIES = ("java", "librdkafka", "kafka-python")
-INSIDE = "expired or rejected inside the library"  # the only count that a run takes from a driver
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs/libraries.md"
 
 
@@ -93,7 +93,7 @@ def experienced(printed: str) -> Json:
     for each in acks.values():
         writes += [acked - since for acked, since in each]
         # A failed record has waited until its partition worked again. Only an ack shows the partition.
-        for (_, before), (acked, since) in zip(each, each[1:], strict=False):
+        for (_, before), (acked, since) in itertools.pairwise(each):
             writes += [acked - time for time in failed if before < time < since and acked - since > 1][:1]
     # After a loss, an offset has a second record, with another timestamp.
     reads = [times[0] - max(acked for acked in [0.0, *acked_at[place[:3]]] if acked < times[0] + 1)
@@ -105,7 +105,7 @@ def experienced(printed: str) -> Json:
 def from_wire(run: Json) -> Json:
     shop = run["account"]["shop"]
     readers = [each for each in run["account"].values() if each["type"] == "consumer"]
-    inside = shop["refused"].get(INSIDE, 0)
+    inside = sum(count for error, count in shop["refused"].items() if error.endswith("inside the library"))  # from the driver
     waits = {what: max((each["ms"] for each in run["stalls"] if each["what"] == what), default=0) / 1000 for what in ("writes", "reads")}
     return {"sent": shop["sent"] - inside, "acked": shop["acked"], "failed": sum(shop["refused"].values()) + shop["in_doubt"] - inside,
             "read": sum(each["read"] - each["read_again"] for each in readers), **waits}
@@ -128,7 +128,7 @@ def play(faultline: str, played: Json, library: str, *more: str) -> tuple[Json, 
     with tempfile.TemporaryDirectory() as folder:
         printed = pathlib.Path(folder, "printed.txt")
         done = subprocess.run([faultline, "run", "-", "--clients", library, "--json", "--app-output", printed, *more],
-                              input=json.dumps(played), capture_output=True, text=True, check=False)
+                              input=json.dumps(played), env={**os.environ, "FAULTLINE_WIRE_ONLY": "1"}, capture_output=True, text=True, check=False)
         assert done.returncode in (0, 1, 2), done.stderr
         return json.loads(done.stdout), experienced(printed.read_text(encoding="utf-8"))
 

@@ -144,6 +144,8 @@ std::string account_line(const check::ClientAccount& client) {
     text += (text.empty() ? "" : "; ") + consumer_line(client);
   text =
       text.empty() ? "sent and read nothing" : text + "; " + silence_text(client.longest_silence);
+  if (!is_application && client.has_spoken && client.sent > 0 && client.read > 0)
+    text += "; inputs with several results are not measured";
   text += partition_text(client) + parts_text(client) + ends_text(client.ends);
   // Not a failure if it is a service. A test program that hangs must not pass unnoticed.
   const bool still_runs = is_application && client.ends.count == 0;

@@ -71,10 +71,11 @@ class Librdkafka:
 
     def begin_reading(self) -> None:
         if "subscribe" in JOB:
-            return self.consumer.subscribe(TOPICS)
+            self.consumer.subscribe(TOPICS)
+            return
         start = self.kafka.OFFSET_BEGINNING if SETTINGS.get("auto.offset.reset") == "earliest" else self.kafka.OFFSET_END
-        return self.consumer.assign([self.kafka.TopicPartition(*each, self.kafka.OFFSET_STORED if "group.id" in SETTINGS else start)
-                                     for each in PARTITIONS])
+        self.consumer.assign([self.kafka.TopicPartition(*each, self.kafka.OFFSET_STORED if "group.id" in SETTINGS else start)
+                              for each in PARTITIONS])
 
     def poll(self) -> list[Record]:
         first = self.consumer.poll(0.5)
@@ -143,8 +144,9 @@ class KafkaPython:
 
     def begin_reading(self) -> None:
         if "subscribe" in JOB:
-            return self.consumer.subscribe(TOPICS)
-        return self.consumer.assign([self.kafka.TopicPartition(*each) for each in PARTITIONS])
+            self.consumer.subscribe(TOPICS)
+        else:
+            self.consumer.assign([self.kafka.TopicPartition(*each) for each in PARTITIONS])
 
     def poll(self) -> list[Record]:
         try:
@@ -183,7 +185,7 @@ def send(topic: str, partition: int | None, key: bytes | None) -> None:
     try:
         library.send(topic, partition, key, value.encode(), report)
     except library.errors as error:
-        report(type(error).__name__)
+        report(error.args[0].name() if error.args and hasattr(error.args[0], "name") else type(error).__name__)
 
 
 def insist(call: Callable[[], object]) -> None:

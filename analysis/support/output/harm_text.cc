@@ -82,12 +82,15 @@ void add_causes(const Headline& headline, const ClientAccount& client,
       add("a stream with processing.guarantee=at_least_once read them again",
           std::min(rest, once->permitted));
   } else if (headline.count == &Harm::never_processed) {
-    add("the reader skipped them: see `faultline why --symptom skipped`", client.skipped);
+    add("the reader skipped them: `faultline why --symptom skipped FILE` finds the cause",
+        client.skipped);
     add("the queue gave them up after group.share.delivery.count.limit deliveries",
         client.given_up);
     if (const check::Stall* const stall = last_stall_of(client, report))
       add(fmt::format("the reads were still behind at the end: {}", title_of(stall->cause().kind)),
           rest);
+    else if (report.property("Sg4") == nullptr)
+      add("the reader was still working on its last poll", rest);
   } else if (headline.count == &Harm::clients_ended) {
     const std::vector<std::string>& crash = client.ends.crash;
     add(crash.empty() ? client.ended_with
@@ -107,6 +110,13 @@ void add_unseen(const check::CheckReport& report, OutcomeLines& lines) {
     longest_ns = std::max(longest_ns, client.unseen_ns);
     has_own_program |= client.type == check::ClientType::kApplication;
   }
+  for (const ClientAccount& client : report.account)
+    if (client.unsure_reads_ns >= check::kStallMinNs)
+      lines.push_back({"UNSEEN",
+                       fmt::format("{} ran on for {} without fetching or without committing; it is "
+                                   "unknown whether it wanted or processed those records",
+                                   client.name, check::length_text(client.unsure_reads_ns)),
+                       Mood::kWarning});
   if (clients.empty()) return;
   lines.push_back(
       {"UNSEEN",

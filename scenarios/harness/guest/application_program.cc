@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/guest/application_program.h"
 
+#include <cstdlib>
+#include <sstream>
 #include <utility>
 
 #include "broker/env/scope.h"
@@ -20,6 +22,8 @@
 namespace faultline::scenarios {
 namespace {
 
+// If it is set, drivers are measured like the programs of users, to test that measurement.
+constexpr const char* kWireOnlyVariable = "FAULTLINE_WIRE_ONLY";
 constexpr int kTerminated = 128 + 15;
 constexpr uint64_t kProgram = 0;  // the process itself; its Kafka clients are numbered from 1
 
@@ -29,6 +33,17 @@ Duration delivery_timeout_of(const Client& client) {
   return client.type == ClientType::kProducer
              ? milliseconds(client_integer(client, "delivery.timeout.ms"))
              : client.delivery_timeout;
+}
+
+// The wire does not show when a slow driver gets to a record, but the driver prints it.
+void note_work(Probe& probe, const Client& client, std::string_view printed) {
+  if (!printed.starts_with("record ")) return;
+  std::istringstream words{std::string(printed)};
+  history::GroupOffset next;
+  std::string first;
+  if (!(words >> first >> next.topic >> next.partition >> next.offset)) return;
+  ++next.offset;
+  emit(probe, kProgram, history::WorkBegan{1, client.record_time.ns, {std::move(next)}});
 }
 
 class ApplicationObserver final : public guest::GuestObserver {
@@ -109,6 +124,10 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
         scope_(env.executor) {
     if (life.files) options.disk = this;
     options.reports_effects = true;
+    if (client.record_time.ns > 0 && std::getenv(kWireOnlyVariable) == nullptr)
+      options.on_printed = [&env, &client](std::string_view text) {
+        note_work(env.probe, client, text);
+      };
     auto observer =
         std::make_unique<ApplicationObserver>(env, client, options, life, signals, time_);
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));

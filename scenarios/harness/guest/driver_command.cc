@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/library_clients.h"
 
@@ -51,7 +52,7 @@ std::vector<std::string> partitions_of(const Scenario& scenario, const Client& c
     names.push_back(fmt::format("{}-{}", each.topic, each.partition));
   const bool needs_all = client.type == ClientType::kProducer
                              ? client.keys.distribution == KeyDistribution::kEachPartition
-                             : !client.config.contains("group.id");
+                             : client_text(client, "group.id").empty();
   for (const Topic& topic : scenario.topics)
     if (client.assignment.empty() && std::ranges::count(client.topics, topic.name) > 0)
       for (int64_t i = 0; i < (needs_all ? topic.partitions : 1); ++i)

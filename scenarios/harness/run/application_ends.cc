@@ -106,7 +106,7 @@ void ApplicationEnds::note_line(const std::string& line, Application& applicatio
   application.ends.last_line = line;
   if (!application.library.empty()) {
     application.sends += line.starts_with("send ") ? 1 : 0;
-    application.failures += line.starts_with("fail ") ? 1 : 0;
+    if (line.starts_with("fail ")) ++application.failures[line.substr(line.rfind(' ') + 1)];
   }
   if (!names_exception(line)) return;
   std::vector<std::string>& lines = application.exceptions;
@@ -144,10 +144,14 @@ void ApplicationEnds::add_own(const Application& application, check::ClientAccou
   account.ends = application.ends;
   account.ended_with = application.error;
   const uint64_t unseen = application.sends - std::min(application.sends, account.sent);
-  if (const uint64_t count = std::min(unseen, application.failures); count > 0) {
-    account.sent += count;
-    account.refused["expired or rejected inside the library"] = count;
-  }
+  uint64_t failures = 0;
+  for (const auto& [error, count] : application.failures) failures += count;
+  const uint64_t count = std::min(unseen, failures);
+  if (count == 0) return;
+  const auto usual = std::ranges::max_element(application.failures, {},
+                                              [](const auto& each) { return each.second; });
+  account.sent += count;
+  account.refused[usual->first + " inside the library"] = count;
 }
 
 void ApplicationEnds::judge(const sim::EventView& event, Application& application, int64_t code) {

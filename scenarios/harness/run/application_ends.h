@@ -37,11 +37,11 @@ class ApplicationEnds final : public sim::EventObserver {
     bool must_end = false;  // otherwise, it may be a service
     std::string library;    // of a driver
     check::ProgramEnds ends;
-    std::vector<std::string> exceptions;  // the last lines of its process that name one
-    uint64_t sends = 0;                   // as a driver has printed them
-    uint64_t failures = 0;
-    std::string error;      // its last unexpected end
-    std::string could_not;  // why it could not start or continue
+    std::vector<std::string> exceptions;       // the last lines of its process that name one
+    uint64_t sends = 0;                        // as a driver has printed them
+    std::map<std::string, uint64_t> failures;  // by error
+    std::string error;                         // its last unexpected end
+    std::string could_not;                     // why it could not start or continue
 
     bool has_ended() const { return ends.count > 0 || !could_not.empty(); }
   };

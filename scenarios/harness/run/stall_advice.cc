@@ -63,7 +63,12 @@ class Adviser {
       if (is_higher) set(name, value);
       return is_higher;
     };
-    if (cause_.kind == Cause::kOpenTransaction && client.config.contains("transactional.id"))
+    // A timeout below the usual length of its transactions would abort them all.
+    const bool is_quick =
+        client.type != ClientType::kProducer ||
+        client.rate.per.ns / client.rate.count < 5 * check::kSecondNs / client.transaction_size;
+    if (cause_.kind == Cause::kOpenTransaction && is_quick &&
+        client.config.contains("transactional.id"))
       lower_to("transaction.timeout.ms", 10'000);
     if (is_member && cause_.kind == Cause::kPollInterval && client.record_time.ns > 0)
       lower_to(

@@ -42,6 +42,7 @@ check::ClientSetup setup_of(const Client& client) {
     setup.partitions.push_back({each.topic, static_cast<int32_t>(each.partition)});
   setup.is_member = !setup.group.empty() && client.assignment.empty();
   setup.needs_commit = client_text(client, "auto.offset.reset") == "none";
+  setup.starts_at_end = client_text(client, "auto.offset.reset") != "earliest";
   setup.is_static = client.config.contains("group.instance.id");
   setup.has_epochs = client_text(client, "group.protocol") == "consumer";
   setup.poll_interval_ns = ns("max.poll.interval.ms");
@@ -102,7 +103,6 @@ check::Setup setup_of(const Scenario& scenario) {
     if (is_stream) own.topics.clear();  // its assignment tells them
     if (client.type != ClientType::kShareConsumer) continue;
     own.deliveries_max = number("group.share.delivery.count.limit");
-    own.starts_at_end = true;  // Kafka's default; a scenario has no key for the settings of a group
   }
   const Duration usual{check::kStallMinNs};
   setup.least.write_ns = std::min(usual, scenario.expect.write_silence_max.value_or(usual)).ns;

@@ -46,7 +46,7 @@ bool has_times_of_brokers(const Scenario& scenario, const std::string& name) {
 }
 
 void add_result(check::PropertyResult result, check::CheckReport& report) {
-  if (result.checks == 0) return;
+  if (result.checks == 0 && result.permitted == 0) return;
   result.verdict = result.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
   report.properties.push_back(std::move(result));
 }

@@ -204,6 +204,16 @@ void describe_application(Visitor& v, Client& client, bool applies) {
             client.exit, {kAnyExit, 255});
 }
 
+// resolve_library() refuses the other types by their names.
+void describe_library(Visitor& v, Client& client) {
+  v.choice({.name = "library",
+            .doc = "The library that plays a producer, consumer or processor. `config` then has "
+                   "that library's names.",
+            .applies = client.type != ClientType::kApplication,
+            .applies_to = "clients other than applications"},
+           client.library, kLibraries);
+}
+
 void describe_transactions(Visitor& v, Client& client) {
   const bool is_producer = client.type == ClientType::kProducer;
   v.integer({.name = "transaction_size",
@@ -251,13 +261,7 @@ void describe_client(Visitor& v, Client& client) {
          client.id, Names::kNewId);
   v.choice({.name = "type", .doc = "What the client does.", .required = true}, client.type, kTypes,
            /*selector=*/true);
-  v.choice(
-      {.name = "library",
-       .doc = "The library that plays the client. `config` then has that library's names.",
-       .applies = client.type == ClientType::kProducer || client.type == ClientType::kConsumer ||
-                  client.type == ClientType::kProcessor,
-       .applies_to = "producers, consumers and processors"},
-      client.library, kLibraries);
+  describe_library(v, client);
   int64_t count = 1;  // expand_counts() has removed a valid one
   v.integer({.name = "count",
              .doc = "Number of equal clients. Their id, transactional.id and group.instance.id end "

@@ -94,6 +94,16 @@ void resolve_library(Client& client, const std::string& path, const Places& plac
                  fmt::format("{} cannot play this: {}", library_of(client).id, why),
                  "remove it, or leave this client built-in");
   };
+  if (client.type != ClientType::kProducer && client.type != ClientType::kConsumer &&
+      client.type != ClientType::kProcessor) {
+    client.library = ClientLibrary::kBuiltIn;
+    return report.error(
+        places.find(path + ".type"), path + ".type",
+        fmt::format(
+            "no driver plays \"{}\": real libraries play only producers, consumers and processors",
+            client.id),
+        "instead of --clients, give the other clients a \"library\"");
+  }
   ConfigValues config;
   for (const auto& [name, value] : client.config) {
     std::string key =

@@ -74,7 +74,10 @@ class Harm(unittest.TestCase):
 
     def test_a_queue_reports_what_it_skips_at_reused_offsets_or_after_a_deletion(self):
         self.assertEqual(33, self.harmed("queue-skips.json")["account"]["q"]["skipped"])
-        self.assertIn("UNREAD 51 ", self.harmed("queue-deleted.json")["text"])
+        result = self.harmed("queue-deleted.json", "clients.p.start=12s", "clients.p.rate=15/s", "clients.p.stop=38s")
+        left = result["account"]["p"]["acked"] - result["account"]["q"]["read"]
+        self.assertGreater(left, 40)
+        self.assertIn(f"UNREAD {left} ", result["text"])
 
     def queue(self, worker, *faults, **keys):
         (self.folder / "a.json").write_text(json.dumps({
@@ -86,14 +89,14 @@ class Harm(unittest.TestCase):
     def test_a_queue_counts_records_and_not_markers(self):
         result = self.queue({}, config={"transactional.id": "till"})
         self.assertEqual([result["account"]["p"]["acked"]] * 2,
-                         [sum(each.get("read", 0) for each in result["account"].values()), result["queues"][0]["delivered"]])
+                         [sum(each.get("read", 0) for each in result["account"].values()), result["queues"]["g"]["delivered"]])
 
     def test_records_that_a_queue_gives_up_get_a_headline(self):
         result = self.queue({"config": {"group.id": "g", "application.release.every": 10}})
         self.assertRegex(result["text"], f"UNREAD {result['account']['p']['acked'] // 10} .* group g\nbecause the queue gave them up")
 
     def test_the_waits_of_a_queue_have_their_causes(self):
-        self.assertEqual("slow-reader", self.queue({"record_time": "1s"})["stalls"][0]["cause"])
+        self.assertEqual("slow-reader", self.queue({"record_time": "1s", "config": {"group.id": "g", "max.poll.records": 5}})["stalls"][0]["cause"])
         hung = self.queue({"record_time": "350ms"}, {"at": "20s", "kind": "pause", "node": "w1", "for": "40s"})
         self.assertRegex(hung["text"], "late by up to .*\nbecause .*(no worker had finished them|lock.duration)")
 

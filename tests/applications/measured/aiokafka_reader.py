@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-import asyncio, os
+import asyncio
+import os
+
 from aiokafka import AIOKafkaConsumer
+
 
 async def main():
     async with AIOKafkaConsumer("incoming", bootstrap_servers=os.environ["BOOTSTRAP_SERVERS"].split(","),

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Copies with the timestamps of the originals, as MirrorMaker does when it is three minutes behind."""
-import os, time
+import os
+import time
+
 from kafka import KafkaProducer
 
 producer = KafkaProducer(bootstrap_servers=os.environ["BOOTSTRAP_SERVERS"], acks="all")

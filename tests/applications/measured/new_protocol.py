@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads with librdkafka and the protocol of KIP-848, and prints each new longest delay of a record."""
-import os, time
+import os
+import time
+
 from confluent_kafka import Consumer
 
 consumer = Consumer({"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"], "group.id": "billing", "auto.offset.reset": "earliest",

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes one result for each input, and writes a new one if that fails."""
-import json, os
-from confluent_kafka import Consumer, Producer
+import json
+import os
+
+from confluent_kafka import Consumer, KafkaException, Producer
+
 servers = {"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"]}
 consumer = Consumer({**servers, "group.id": "billing", "auto.offset.reset": "earliest", "session.timeout.ms": 6000})
 producer = Producer({**servers, "linger.ms": 0})
@@ -13,7 +16,7 @@ while True:
     while errors[-1]:
         try:
             result = json.dumps({**json.loads(record.value()), "attempt": len(errors)})
-            producer.produce("orders", result, on_delivery=lambda error, _: errors.append(error))
+            producer.produce("orders", result, on_delivery=lambda error, _, errors=errors: errors.append(error))
             producer.flush()
-        except Exception:
+        except KafkaException:
             producer.list_topics("orders")

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Two groups in one process, as two sink connectors in one Connect worker. Exits with 0 if each read every offset once."""
-import os, time
+import os
+import time
+
 from confluent_kafka import Consumer
 
 seen = {Consumer({"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"], "group.id": name, "client.id": name,
