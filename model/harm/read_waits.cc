@@ -179,6 +179,16 @@ void Waits::on(const Moment& moment, const history::ShareReceived& event) {
   read(moment, log, end);
 }
 
+// A record also waits inside a worker that is busy with earlier ones, or hangs.
+void Waits::on(const Moment& moment, const history::ShareWorked& event) {
+  const Party* const party = parties_.reader_of(moment);
+  const SeenLog& log = records_.log(event.topic, event.partition);
+  Line* const line = party == nullptr ? nullptr : find_line(*party, Activity::kReads, &log);
+  if (line == nullptr || receipts_.at(*party, log, event.start).is_finished) return;
+  const int64_t age_ns = age_at(*line, event.start) - setup_of(*line).record_ns;
+  if (age_ns >= least_.lag_ns / 4) note_age(*line, age_ns);
+}
+
 // Runs of release 0.4 have no ShareReceived.
 void Waits::on(const Moment& moment, const history::ShareHeard& event) {
   if (event.what == history::ShareHeard::kFinished)

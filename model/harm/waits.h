@@ -116,6 +116,7 @@ class Waits {
   void on(const Moment& moment, const history::PassedOver& event);
   void on(const Moment& moment, const history::WorkBegan& event);
   void on(const Moment& moment, const history::ShareReceived& event);
+  void on(const Moment& moment, const history::ShareWorked& event);
   void on(const Moment& moment, const history::ShareHeard& event);
   void on(const Moment& moment, const history::CommitSent& event);
   void on(const Moment& moment, const history::CommitAnswered& event);

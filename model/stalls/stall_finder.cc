@@ -326,6 +326,7 @@ void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
 
 void StallFinder::on(const Moment& moment, const history::ShareReceived& event) {
   const auto worker = setup_.clients.find(moment.header.node);
+  holds_[moment.header.node] = {now_ns_, now_ns_};
   if (event.deliveries < 2 || event.records.empty() || worker == setup_.clients.end()) return;
   const Line* const line = queue_line(worker->second.group, {event.topic, event.partition});
   const int64_t age_ns = line == nullptr ? 0 : waits_.age_at(*line, event.records.front().offset);
@@ -338,6 +339,29 @@ void StallFinder::on(const Moment& moment, const history::ShareReceived& event) 
         "the records had been delivered before, and no worker had finished them",
         {},
         moment.header.id}});
+}
+
+void StallFinder::on(const Moment& moment, const history::ShareWorked& event) {
+  const auto found = setup_.clients.find(moment.header.node);
+  if (found == setup_.clients.end()) return;
+  const ClientSetup& worker = found->second;
+  Hold& hold = holds_[moment.header.node];
+  const bool has_hung =
+      now_ns_ - std::exchange(hold.worked_ns, now_ns_) > worker.record_ns + kSecondNs;
+  if (now_ns_ - hold.unnoted_ns < kSecondNs) return;
+  const int64_t from_ns = std::exchange(hold.unnoted_ns, now_ns_);
+  const Line* const line = queue_line(worker.group, {event.topic, event.partition});
+  if (line == nullptr) return;
+  Cause cause{Cause::kSlowReader,
+              fmt::format("{} was busy with earlier records, which take {} each", worker.name,
+                          length_text(worker.record_ns)),
+              {},
+              moment.header.id};
+  if (has_hung) cause.text = worker.name + " had received the records, and hung";
+  // Earlier spans explain a wait first. The other workers were busy only because this one hung.
+  std::vector<Span>& spans = pasts_[line->number].spans;
+  spans.insert(has_hung ? spans.begin() : spans.end(),
+               {from_ns, now_ns_, now_ns_ - from_ns, std::move(cause)});
 }
 
 // These errors do not go away with a retry.

@@ -24,6 +24,7 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const history::SendRefused& event) { reject(moment, event.error); }
   void on(const Moment& moment, const history::CommitAnswered& event);
   void on(const Moment& moment, const history::ShareReceived& event);
+  void on(const Moment& moment, const history::ShareWorked& event);
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment& moment, const history::WatermarkMoved& event);
   void on(const Moment& moment, const history::LogStartMoved& event);
@@ -80,6 +81,12 @@ class StallFinder : public ClusterReader {
   std::map<size_t, Past> pasts_;             // by line
   mutable ByPartition<Log> logs_;            // a look-up adds a missing entry
   std::map<std::string, int64_t> locks_ns_;  // by queue
+  // The records that a worker of a queue has received.
+  struct Hold {
+    int64_t worked_ns = 0;   // when it received them, or finished the last one
+    int64_t unnoted_ns = 0;  // its work from here on is in no span yet
+  };
+  std::map<int32_t, Hold> holds_;  // by node
   std::vector<Timeline::Mark> marks_;
   int64_t now_ns_ = 0;
   int64_t looked_ns_ = 0;

@@ -74,7 +74,7 @@ class Harm(unittest.TestCase):
 
     def test_a_queue_reports_what_it_skips_at_reused_offsets_or_after_a_deletion(self):
         self.assertEqual(33, self.harmed("queue-skips.json")["account"]["q"]["skipped"])
-        result = self.harmed("queue-deleted.json", "clients.p.start=12s", "clients.p.rate=15/s", "clients.p.stop=38s")
+        result = self.harmed("queue-deleted.json", "clients.p.start=12s", "clients.p.rate=15/s", "clients.p.stop=39s")
         left = result["account"]["p"]["acked"] - result["account"]["q"]["read"]
         self.assertGreater(left, 40)
         self.assertIn(f"UNREAD {left} ", result["text"])
@@ -96,9 +96,13 @@ class Harm(unittest.TestCase):
         self.assertRegex(result["text"], f"UNREAD {result['account']['p']['acked'] // 10} .* group g\nbecause the queue gave them up")
 
     def test_the_waits_of_a_queue_have_their_causes(self):
-        self.assertEqual("slow-reader", self.queue({"record_time": "1s", "config": {"group.id": "g", "max.poll.records": 5}})["stalls"][0]["cause"])
+        for batch in (5, 500):
+            slow = self.queue({"record_time": "1s", "config": {"group.id": "g", "max.poll.records": batch}})
+            self.assertEqual("slow-reader", slow["stalls"][0]["cause"])
         hung = self.queue({"record_time": "350ms"}, {"at": "20s", "kind": "pause", "node": "w1", "for": "40s"})
-        self.assertRegex(hung["text"], "late by up to .*\nbecause .*(no worker had finished them|lock.duration)")
+        self.assertRegex(hung["text"], "late by up to .*\nbecause w1 had received the records, and hung")
+        self.assertAlmostEqual(20000, hung["stalls"][0]["ms"], delta=500)  # the account of the queue has 20.2 s
+        self.assertRegex(run(self.folder / "a.json", "until.time=70s")["text"], "late by up to .*\nbecause .*(no worker had finished them|lock.duration)")
 
     def test_a_wait_needs_no_cause(self):
         (self.folder / "a.json").write_text(json.dumps({
@@ -116,7 +120,7 @@ class Harm(unittest.TestCase):
     def test_false_alarms_of_drawn_scenarios_are_harm(self):
         for name, label in (("lost-queue-state", "UNREAD"), ("overworked-transaction", "REFUSED"), ("deleted-before-the-stream", "UNREAD")):
             self.assertIn(label, self.harmed(f"drawn-{name}.json")["text"])
-        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)certificate expired.*no write was acknowledged")
+        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)no write was acknowledged.*certificate expired")
 
     def test_a_trickle_of_acks_hides_no_delay(self):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")

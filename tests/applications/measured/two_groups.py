@@ -9,8 +9,8 @@ seen = {Consumer({"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"], "group.i
                   "auto.offset.reset": "earliest"}): [] for name in ("search", "archive")}
 for consumer in seen:
     consumer.subscribe(["orders"])
-    time.sleep(5)
-for _ in range(20):
+    time.sleep(2)
+for _ in range(26):
     time.sleep(1)
     for consumer, offsets in seen.items():
         offsets += [each.offset() for each in consumer.consume(1000, 0)]
