@@ -102,7 +102,7 @@ describe_sources() {
   cmake --preset sources "${toolchain[@]}" --log-level=WARNING >/dev/null
   # Only the last command of each file: as targets, they would wait for all libraries to be built.
   (cd build/sources && ninja -t commands -s analysis/explain/report/page_bytes.inc analysis/web/playground/page_bytes.inc \
-    analysis/web/planner/page_bytes.inc | sh -e)
+    analysis/web/planner/page_bytes.inc $(ninja -t targets all | grep -o '^analysis/real/[^:]*\.inc') | sh -e)
 }
 
 in_python() {

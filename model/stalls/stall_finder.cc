@@ -314,14 +314,19 @@ void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
   if (line == nullptr) return;
   constexpr std::string_view kSetting = "group.share.record.lock.duration.ms";
   const int64_t lock_ns = locks_ns_[event.group];
-  pasts_[line->number].spans.push_back(
-      {now_ns_ - lock_ns,
-       now_ns_,
-       lock_ns,
-       {Cause::kDeadMember,
-        fmt::format("a worker did not finish its records, and kept them for {} ({})", kSetting,
-                    length_text(lock_ns)),
-        kSetting, moment.header.id}});
+  std::vector<Span>& spans = pasts_[line->number].spans;
+  // A slow worker outlasts its locks, too. Otherwise the lock explains the wait first.
+  const bool is_held = std::ranges::any_of(line->party->clients, [&](int32_t node) {
+    return holds_.contains(node) && now_ns_ - holds_[node].worked_ns >= lock_ns - kSecondNs;
+  });
+  spans.insert(is_held ? spans.begin() : spans.end(),
+               {now_ns_ - lock_ns,
+                now_ns_,
+                lock_ns,
+                {Cause::kDeadMember,
+                 fmt::format("a worker did not finish its records, and kept them for {} ({})",
+                             kSetting, length_text(lock_ns)),
+                 kSetting, moment.header.id}});
 }
 
 void StallFinder::on(const Moment& moment, const history::ShareReceived& event) {
@@ -346,12 +351,13 @@ void StallFinder::on(const Moment& moment, const history::ShareWorked& event) {
   if (found == setup_.clients.end()) return;
   const ClientSetup& worker = found->second;
   Hold& hold = holds_[moment.header.node];
-  const bool has_hung =
-      now_ns_ - std::exchange(hold.worked_ns, now_ns_) > worker.record_ns + kSecondNs;
+  const int64_t idle_ns = now_ns_ - std::exchange(hold.worked_ns, now_ns_) - worker.record_ns;
+  const bool has_hung = idle_ns > kSecondNs;
   if (now_ns_ - hold.unnoted_ns < kSecondNs) return;
   const int64_t from_ns = std::exchange(hold.unnoted_ns, now_ns_);
   const Line* const line = queue_line(worker.group, {event.topic, event.partition});
-  if (line == nullptr) return;
+  // An expired lock has its own span.
+  if (line == nullptr || (has_hung && idle_ns >= locks_ns_[worker.group])) return;
   Cause cause{Cause::kSlowReader,
               fmt::format("{} was busy with earlier records, which take {} each", worker.name,
                           length_text(worker.record_ns)),

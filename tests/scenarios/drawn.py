@@ -26,7 +26,13 @@ def miscounted(faultline: pathlib.Path, file: pathlib.Path, harm: dict[str, int]
     assert events.returncode == 0 or "has no events of kind" in events.stderr, events.stderr
     recorded.unlink()
     is_compacted = any(word in file.read_text(encoding="utf-8") for word in ('compact"', "compact,"))
-    return "; ".join(f"{kind} is {harm[kind]}, not {least} to {most}" for kind, (least, most) in recount(events.stdout.splitlines(), is_compacted).items()
+    counts = recount(events.stdout.splitlines(), is_compacted)
+    # The events of clients show neither the inputs of a stream's results, nor the group of a processor.
+    clients = json.loads(file.read_text(encoding="utf-8"))["clients"]
+    groups = {each.get("config", {}).get("group.id", each["id"]) for each in clients if each["type"] == "processor"}
+    if len(groups) > 1 or any(each["type"] == "stream" for each in clients):
+        del counts["processed_twice"]
+    return "; ".join(f"{kind} is {harm[kind]}, not {least} to {most}" for kind, (least, most) in counts.items()
                      if not least <= harm[kind] <= most)
 
 

@@ -218,7 +218,8 @@ void WireGroup::assign_by_ids(Member& member) {
     partitions.push_back({names_.topic({}, id), partition});
     if (partitions.back().topic.empty()) return;
   }
-  const Exchange exchange = std::exchange(member.unnamed, std::nullopt)->first;
+  const Exchange exchange = member.unnamed->first;
+  member.unnamed.reset();
   assign(exchange, member, std::move(partitions));
 }
 

@@ -59,6 +59,7 @@ class ShareProgram final : public sim::Program {
     for (Offset offset = records->first; offset <= records->last && !time_.is_over(); ++offset) {
       if (takes_time) CO_TRY(co_await env_.sleep(client_.record_time));
       const client::ShareVerdict verdict = verdict_on(offset);
+      // NOLINTNEXTLINE(bugprone-unchecked-optional-access): it has returned these records
       consumer_->judge(*records, offset, verdict);
       const bool is_finished = verdict != client::ShareVerdict::kRelease;
       if (is_finished) worked.end = offset + 1;
