@@ -110,6 +110,9 @@ class RunningGuests final : public RunningApplications {
     options.call_time =
         client.library == ClientLibrary::kKafkaPython ? microseconds(25) : client.call_time;
     options.overlay = folders_.overlay();
+    options.forwarded_port = kBrokerPort;
+    for (const Broker& broker : scenario_.cluster.brokers)
+      options.forwarded_to.push_back(broker.id);
     return make_application_program(env, client, std::move(options), lives_.at(client.id),
                                     signals_);
   }

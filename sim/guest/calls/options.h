@@ -44,6 +44,10 @@ struct Options {
   std::string name;  // name of its machine
   // Machines that it can address by name; the n-th has the address 10.7.0.n.
   std::vector<std::string> hosts;
+  // A connection to this port of localhost goes to one of these machines, unless the guest listens
+  // there itself.
+  uint16_t forwarded_port = 0;
+  std::vector<std::string> forwarded_to;
   std::string folder;              // a real directory that serves as the guest's /tmp
   std::vector<std::string> shown;  // real directories in /tmp that the guest sees as they are
   std::vector<Mount> mounts;
@@ -61,7 +65,7 @@ struct Connection {
   uint64_t number = 0;  // identifies it within the process
   uint16_t local_port = 0;
   uint16_t peer_port = 0;
-  uint32_t peer_host = 0;  // as in Addresses
+  uint32_t peer_host = 0;  // as in Addresses; if the port is forwarded, the machine that it reached
   bool is_accepted = false;
 };
 

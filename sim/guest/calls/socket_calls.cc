@@ -57,6 +57,25 @@ uint32_t own_host_for(const Caller& caller, const SocketAddress& peer) {
   return peer.host >> 24 == kLoopbackNetwork ? peer.host : caller.system.addresses.own();
 }
 
+// Returns the machines that a connection to `peer` tries, in order.
+std::vector<std::string> hosts_for(System& system, const SocketAddress& peer) {
+  const std::string host = system.addresses.host_at(peer.host);
+  std::vector<std::string> hosts = system.options.forwarded_to;
+  const auto listens = [&](const File* file) {
+    const auto* const listener = dynamic_cast<const ListenerFile*>(file);
+    return listener != nullptr && listener->port() == peer.port;
+  };
+  if (host != "localhost" || peer.port != system.options.forwarded_port || hosts.empty() ||
+      std::ranges::any_of(system.files.all(), listens))
+    return {host};
+  // A machine may also not answer at all. So each connection begins with the next one, and the
+  // first connection after a restart with a random one.
+  system.forwarded = system.forwarded ? *system.forwarded + 1 : system.chance();
+  std::ranges::rotate(hosts,
+                      hosts.begin() + static_cast<ptrdiff_t>(*system.forwarded % hosts.size()));
+  return hosts;
+}
+
 Task<int64_t> connect_socket(Caller& caller) {
   using State = StreamFile::State;
   if (caller.file_as<LocalSocket>() != nullptr) co_return connect_local(caller);
@@ -70,7 +89,7 @@ Task<int64_t> connect_socket(Caller& caller) {
   if (stream->state() == State::kBroken) co_return -stream->take_refusal();
   stream->peer = read_address(caller.memory(), caller.arg(1));
   stream->local = {.host = own_host_for(caller, stream->peer), .port = caller.system.next_port()};
-  stream->connect({caller.system.addresses.host_at(stream->peer.host), stream->peer.port});
+  stream->connect(hosts_for(caller.system, stream->peer));
   if (stream->is_nonblocking) co_return -EINPROGRESS;
   const Instant deadline = caller.deadline(&SocketTimeouts::send);
   while (stream != nullptr && stream->state() == State::kConnecting) {

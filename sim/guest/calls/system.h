@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -63,6 +64,7 @@ class System {
   Processes processes;
   std::function<void(Thread&)> on_thread;           // starts the fiber of a new thread
   std::map<std::string, FileNumber> local_sockets;  // bound Unix sockets: see local_sockets.h
+  std::optional<uint64_t> forwarded;  // chooses where the last forwarded connection went first
 
   // Background tasks. They use the other members, so the scope is constructed last.
   Scope& tasks() { return tasks_; }

@@ -70,12 +70,13 @@ void drop(Parts& parts, size_t size) {
 }
 
 // Ports that the guest has chosen are unique. All accepted connections have the listener's port.
-Connection connection_of(const StreamFile& stream) {
+Connection connection_of(const Caller& caller, const StreamFile& stream) {
   constexpr uint64_t kAccepted = uint64_t{1} << 16;
   return {.number = stream.accepted > 0 ? kAccepted + stream.accepted : stream.local.port,
           .local_port = stream.local.port,
           .peer_port = stream.peer.port,
-          .peer_host = stream.peer.host,
+          .peer_host = stream.accepted > 0 ? stream.peer.host
+                                           : caller.system.addresses.address_of(stream.reached()),
           .is_accepted = stream.accepted > 0};
 }
 
@@ -108,7 +109,7 @@ Task<int64_t> receive(Caller& caller, Parts parts, uint64_t flags) {
       caller.digest = hash64(as_bytes(bytes), caller.digest);
       const auto* stream = dynamic_cast<const StreamFile*>(file);
       if (stream != nullptr && caller.system.observer != nullptr && !keeps)
-        caller.system.observer->received(connection_of(*stream), bytes);
+        caller.system.observer->received(connection_of(caller, *stream), bytes);
       caller.system.changed();
       drop(parts, bytes.size());
       done += size;
@@ -127,7 +128,7 @@ bool halts_before(const Caller& caller, const File& file, std::string_view bytes
   const auto* stream = dynamic_cast<const StreamFile*>(&file);
   if (observer == nullptr || stream == nullptr) return false;
   if (stream->state() == StreamFile::State::kConnected)
-    observer->will_send(connection_of(*stream), bytes);
+    observer->will_send(connection_of(caller, *stream), bytes);
   return observer->is_halted();
 }
 
@@ -147,7 +148,7 @@ Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
       caller.digest = hash64(as_bytes(sent), caller.digest);
       const auto* stream = dynamic_cast<const StreamFile*>(file);
       if (stream != nullptr && caller.system.observer != nullptr)
-        caller.system.observer->sent(connection_of(*stream), sent);
+        caller.system.observer->sent(connection_of(caller, *stream), sent);
       caller.system.changed();
       drop(parts, sent.size());
       done += size;

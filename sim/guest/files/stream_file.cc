@@ -94,9 +94,9 @@ void StreamFile::close() {
 
 bool StreamFile::is_done() const { return state_ != State::kConnected || has_sent_all_; }
 
-void StreamFile::connect(Endpoint to) {
+void StreamFile::connect(std::vector<std::string> hosts) {
   state_ = State::kConnecting;
-  scope_.spawn(open(std::move(to)));
+  scope_.spawn(open(std::move(hosts)));
 }
 
 int StreamFile::take_refusal() {
@@ -116,13 +116,18 @@ void StreamFile::breaks(const Error& error) {
   change();
 }
 
-Task<void> StreamFile::open(Endpoint to) {
-  Result<std::unique_ptr<Stream>> opened = co_await env_.network.connect(std::move(to));
-  if (!opened) {
-    breaks(opened.error());
-    co_return;
+Task<void> StreamFile::open(std::vector<std::string> hosts) {
+  for (size_t i = 0; stream_ == nullptr; ++i) {
+    Endpoint to{hosts[i], peer.port};
+    Result<std::unique_ptr<Stream>> opened = co_await env_.network.connect(std::move(to));
+    if (opened) {
+      stream_ = std::move(*opened);
+      reached_ = hosts[i];
+    } else if (i + 1 == hosts.size() || opened.error().code == ErrorCode::kCancelled) {
+      breaks(opened.error());
+      co_return;
+    }
   }
-  stream_ = std::move(*opened);
   state_ = State::kConnected;
   change();
   scope_.spawn(receive());

@@ -5,7 +5,9 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "broker/env/env.h"
 #include "broker/env/scope.h"
@@ -38,7 +40,10 @@ class StreamFile final : public File {
   void close() override;
   bool is_done() const override;
 
-  void connect(Endpoint to);
+  // Tries the hosts in order, until one accepts the connection at the peer's port.
+  void connect(std::vector<std::string> hosts);
+  // Returns the host that has accepted it, or an empty string.
+  const std::string& reached() const { return reached_; }
   State state() const { return state_; }
   int take_error() { return std::exchange(error_, 0); }
   // Returns the errno of a failed connect(). The socket can then try to connect again.
@@ -51,7 +56,7 @@ class StreamFile final : public File {
   uint64_t accepted = 0;  // counts the connections that the guest has accepted, from 1; else 0
 
  private:
-  Task<void> open(Endpoint to);
+  Task<void> open(std::vector<std::string> hosts);
   Task<void> receive();
   Task<void> send();
   void breaks(const Error& error);
@@ -68,6 +73,7 @@ class StreamFile final : public File {
   bool is_shut_ = false;      // the guest will write no more
   bool is_closed_ = false;    // no descriptor refers to it
   bool has_sent_all_ = true;  // including bytes still being written to the connection
+  std::string reached_;
   ByteBox in_;
   ByteBox out_;
   Notifier to_send_;
