@@ -2,6 +2,7 @@
 #include "model/check/availability_checks.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -93,10 +94,18 @@ void AvailabilityChecks::on(const Moment& moment, const history::LogAppended& ev
 }
 
 // A move reads "orders-0 orders-1 to b2, b3". Without names it concerns all partitions.
-bool AvailabilityChecks::was_moved(const TopicPartition& id) const {
-  return std::ranges::any_of(moves_, [name = id.to_string() + " "](const std::string& move) {
-    return move.starts_with("to ") || (" " + move).contains(" " + name);
-  });
+const std::string* AvailabilityChecks::last_move_of(const TopicPartition& id) const {
+  const std::string name = " " + id.to_string() + " ";
+  for (const std::string& move : std::views::reverse(moves_))
+    if (move.starts_with("to ") || (" " + move).contains(name)) return &move;
+  return nullptr;
+}
+
+// Real controllers do not report a partition's new replicas, so the request must tell.
+bool AvailabilityChecks::was_moved_away(const TopicPartition& id, int32_t node) const {
+  const std::string* const move = last_move_of(id);
+  return move != nullptr && !reassigned_.contains(id) &&
+         !(*move + ",").contains(" " + cluster().node(node).name + ",");
 }
 
 void AvailabilityChecks::on(const Moment& moment, const history::PartitionDecided& event) {
@@ -234,6 +243,7 @@ void AvailabilityChecks::on(const Moment& moment, const history::RunEnded& event
     if (excuses("topic-deleted", excused().find(Excuse::kDeletedTopic, id.topic, 0) != nullptr))
       continue;
     for (const int32_t member : replicas) {
+      if (was_moved_away(id, member)) continue;
       count_check();
       if (std::ranges::find(decided.in_sync, member) != decided.in_sync.end()) continue;
       // A new replica may have much to copy.

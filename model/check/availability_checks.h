@@ -85,7 +85,9 @@ class AvailabilityChecks final : public PropertyChecker {
                         const ReplicaHistory& partition);
   static Offset not_before_start(Offset offset, const ReplicaHistory& partition, int32_t node);
   static Offset end_of(const ReplicaHistory& partition, int32_t node);
-  bool was_moved(const TopicPartition& id) const;
+  const std::string* last_move_of(const TopicPartition& id) const;  // null: none
+  bool was_moved(const TopicPartition& id) const { return last_move_of(id) != nullptr; }
+  bool was_moved_away(const TopicPartition& id, int32_t node) const;
 
   const int64_t session_ns_;
   const int64_t lag_ns_;

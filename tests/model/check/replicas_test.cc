@@ -609,6 +609,22 @@ TEST(AvailabilityChecks, trip_on_a_new_replica_that_neither_copies_nor_gets_in_s
   }
 }
 
+// Real controllers report only the in-sync replicas.
+TEST(AvailabilityChecks, expect_only_the_replicas_that_a_move_has_kept) {
+  for (const bool is_kept : {false, true}) {
+    NeglectStory story;
+    for (const int32_t node : {1, 2, 3})
+      story.tell(node, history::NodeStarted{"b" + std::to_string(node)});
+    decide(story, 1, 1, 1, {1, 2, 3});
+    story.tell(5,
+               history::OperationAsked{"reassign-partitions", "",
+                                       is_kept ? "orders-0 to b1, b3, b2" : "orders-0 to b1, b2"});
+    decide(story, 1, 1, 2, {1, 2});
+    story.pass(60);
+    EXPECT_EQ(violated(story.end()), is_kept ? "L3" : "");
+  }
+}
+
 TEST(AvailabilityChecks, trip_on_a_broker_that_leaves_the_isr_for_no_reason) {
   for (const char* what : {"", "pause", "half_open"}) {
     for (const int64_t later : {10, 30, 60}) {
