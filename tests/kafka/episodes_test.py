@@ -106,10 +106,6 @@ class Kafka(InFolder):
         self.assertIn("episodes  6 played", text)
         self.assertRegex(text, r"thread_pause +\d+ +[1-9]")
 
-    def test_a_late_response_from_an_earlier_leadership_is_no_new_delivery(self):
-        self.faultline(0, "run", SEARCH, "--brokers", "kafka-4.4.0", "--seed", "121", "--set", "faults.episodes=4", "--out", "run")
-        self.assertTrue("Error in write state RPC. The leader epoch" in self.faultline(0, "events", "run"), "the seed no longer has a late response")
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -46,7 +46,7 @@ class BrokerObserver final : public guest::GuestObserver {
         logs_(env.probe, place.scenario, place.disks.paths(), place.bounds),
         metadata_(env.probe, place.node_id, place.disks.paths().front(), place.decisions, logs_),
         responses_(env.probe, place.scenario, metadata_, place.decisions, logs_),
-        shares_(env, place.scenario, metadata_, logs_, place.shares),
+        shares_(env.probe, env.clock, place.scenario, metadata_, logs_, place.shares),
         tap_({&responses_, &shares_}),
         own_tap_({&shares_.own_requests()}) {
     metadata_.expect_features(place.bootstrap);

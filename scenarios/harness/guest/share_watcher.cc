@@ -48,12 +48,8 @@ void ShareWatcher::note_verdicts(const Exchange& exchange, const Slice& body) {
   const auto message = exchange.read<Message>(body);
   if (!message) return;
   Request& request = requests_[exchange.number];
-  request = {message->group_id.value_or(""),
-             message->member_id.value_or(""),
-             env_.clock.now(),
-             {},
-             {},
-             {}};
+  request = {
+      message->group_id.value_or(""), message->member_id.value_or(""), clock_.now(), {}, {}, {}};
   for (const auto& [place, epoch] : read_) request.epochs[place] = epoch_of(place);
   for (const auto& [place, epoch] : begun_)
     request.starts[place.second] = logs_.start_of(place.second);
@@ -115,7 +111,7 @@ void ShareWatcher::on_fetched(Request& request, const Exchange& exchange, const 
     if (!read_.contains(place)) deliveries_[place].expire(leader());
     // A response that is under way may contain records that were deleted since its request.
     const auto oldest = std::ranges::find_if(requests_, [&](const auto& each) {
-      return env_.clock.now() - each.second.asked < kAbandonedAfter;
+      return clock_.now() - each.second.asked < kAbandonedAfter;
     });
     const auto& starts = (oldest == requests_.end() ? request : oldest->second).starts;
     if (starts.contains(place.second))

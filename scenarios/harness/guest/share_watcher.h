@@ -16,9 +16,15 @@ namespace faultline::scenarios {
 class ShareWatcher final : public WireListener {
  public:
   // All references must outlive this object.
-  ShareWatcher(Env& env, const Scenario& scenario, const MetadataWatcher& metadata,
-               const LogWatcher& logs, AllShareDeliveries& deliveries)
-      : env_(env), scenario_(scenario), metadata_(metadata), logs_(logs), deliveries_(deliveries) {}
+  ShareWatcher(Probe& probe, Clock& clock, const Scenario& scenario,
+               const MetadataWatcher& metadata, const LogWatcher& logs,
+               AllShareDeliveries& deliveries)
+      : probe_(probe),
+        clock_(clock),
+        scenario_(scenario),
+        metadata_(metadata),
+        logs_(logs),
+        deliveries_(deliveries) {}
 
   void on_request(const Exchange& exchange, const Slice& body) override;
   void on_answer(const Exchange& exchange, const Slice& body) override;
@@ -54,11 +60,10 @@ class ShareWatcher final : public WireListener {
   Place place_of(const std::string& group, const Uuid& topic, int32_t partition) const;
   LeaderEpoch epoch_of(const Place& place) const;
   int64_t setting(const std::string& group, const std::string& name) const;
-  ShareDeliveries::Leader leader() const {
-    return {env_.probe, metadata_.node_id(), env_.clock.now()};
-  }
+  ShareDeliveries::Leader leader() const { return {probe_, metadata_.node_id(), clock_.now()}; }
 
-  Env& env_;
+  Probe& probe_;
+  Clock& clock_;
   const Scenario& scenario_;
   const MetadataWatcher& metadata_;
   const LogWatcher& logs_;

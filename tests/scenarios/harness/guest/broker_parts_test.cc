@@ -13,13 +13,15 @@
 #include "broker/history/recovery.h"
 #include "broker/history/replicas.h"
 #include "broker/wire/batch_builder.h"
+#include "broker/wire/messages/read_share_group_state.h"
+#include "broker/wire/messages/share_fetch.h"
 #include "scenarios/harness/guest/broker_output.h"
 #include "scenarios/harness/guest/cluster_decisions.h"
 #include "scenarios/harness/guest/durable_folder.h"
 #include "scenarios/harness/guest/folder_faults.h"
 #include "scenarios/harness/guest/log_watcher.h"
 #include "scenarios/harness/guest/segment_reader.h"
-#include "scenarios/harness/guest/share_deliveries.h"
+#include "scenarios/harness/guest/share_watcher.h"
 #include "sim/trace/recorder.h"
 #include "tests/support/hand_ports.h"
 
@@ -268,6 +270,42 @@ TEST(BrokerOutput, has_its_error_before_the_lines_of_the_shutdown) {
             "a.BException: b; caused by: c.DError: d");
   EXPECT_EQ(error_in("ERROR no disk\r\nINFO bye"), "ERROR no disk");
   EXPECT_EQ(error_in("one\ntwo\n\n"), "two");
+}
+
+// Kafka sends a ShareFetch response only when its verdicts are stored. By then, the broker may have
+// lost and regained the partition, and the locks of that response have ended.
+TEST_F(Segments, a_late_response_from_an_earlier_leadership_is_no_new_delivery) {
+  for (const bool is_late : {false, true}) {
+    const Scenario scenario;
+    faultline::testing::KeepingProbe events;
+    faultline::testing::HandClock clock;
+    LogWatcher logs(events, scenario, {root_ + "/data"}, bounds_);
+    ClusterDecisions decisions({1});
+    const MetadataWatcher metadata(events, 1, root_ + "/data", decisions, logs);
+    AllShareDeliveries deliveries;
+    ShareWatcher watcher(events, clock, scenario, metadata, logs, deliveries);
+    const auto bytes = []<class Message>(const Message& message, const Exchange& exchange) {
+      return Codec<Message>::encode(message, exchange.version);
+    };
+    const auto lead = [&](LeaderEpoch epoch) {
+      const Exchange read{.number = 1, .api = wire::ApiKey::kReadShareGroupState};
+      wire::ReadShareGroupStateRequest request{.group_id = "workers"};
+      request.topics.emplace_back().partitions.push_back({.leader_epoch = epoch});
+      wire::ReadShareGroupStateResponse response;
+      response.results.emplace_back().partitions.emplace_back();
+      watcher.own_requests().on_request(read, bytes(request, read));
+      watcher.own_requests().on_answer(read, bytes(response, read));
+    };
+    lead(-1);  // the epoch of a partition that the metadata log does not have
+    const Exchange fetch{.number = 2, .api = wire::ApiKey::kShareFetch, .version = 1};
+    watcher.on_request(
+        fetch, bytes(wire::ShareFetchRequest{.group_id = "workers", .member_id = "w1"}, fetch));
+    if (is_late) lead(2);
+    wire::ShareFetchResponse response;
+    response.responses.emplace_back().partitions.emplace_back().acquired_records = {{0, 0, 1}};
+    watcher.on_answer(fetch, bytes(response, fetch));
+    EXPECT_EQ(events.all<history::ShareTaken>().size(), is_late ? 0U : 1U);
+  }
 }
 
 // The checkers must see it if a broker hands out a record whose lock still lasts.
