@@ -39,8 +39,10 @@ constexpr auto kApplication = [] {
 
 // Result files store figures by their place, so further measures come last.
 constexpr auto with_harm(const auto& measures) {
-  constexpr Measure kHarm[] = {
-      {.name = "processed twice"}, {.name = "aborted but read"}, {.name = "left unread"}};
+  constexpr Measure kHarm[] = {{.name = "processed twice"},
+                               {.name = "aborted but read"},
+                               {.name = "left unread"},
+                               {.name = "dropped"}};
   std::array<Measure, sizeof measures / sizeof(Measure) + std::size(kHarm)> all{};
   std::ranges::copy(kHarm, std::ranges::copy(measures, all.begin()).out);
   return all;
@@ -71,8 +73,8 @@ Figures figures_of(const check::Account& account) {
         own.push_back(count(each));
     own.push_back(client.longest_silence.length_ns);
     if (client.type == check::ClientType::kApplication) own.push_back(count(client.sent_again));
-    for (const uint64_t each :
-         {client.processed_twice, client.aborted_but_read, client.left_unread})
+    for (const uint64_t each : {client.processed_twice, client.aborted_but_read, client.left_unread,
+                                client.harm().dropped})
       own.push_back(count(each));
     ASSERT_OP(own.size(), ==, measures_of(client.type).size());
   }

@@ -11,6 +11,7 @@
 #include "broker/history/omissions.h"
 #include "broker/history/operations.h"
 #include "broker/history/programs.h"
+#include "broker/history/results.h"
 #include "broker/history/shares.h"
 #include "broker/history/streams.h"
 #include "broker/history/traffic.h"
@@ -46,6 +47,8 @@ template struct Codec<history::PolledInVain>;
 template struct Codec<history::BrokerStarted>;
 template struct Codec<history::SentAgain>;
 template struct Codec<history::OldTimestamp>;
+template struct Codec<history::IdsFound>;
+template struct Codec<history::TopicMissed>;
 
 template struct Codec<history::GroupJoining>;
 template struct Codec<history::GroupEntering>;

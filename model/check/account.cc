@@ -66,6 +66,27 @@ std::string program_json(const ClientAccount& client) {
                      parts);
 }
 
+std::string intakes_json(const ClientAccount& client) {
+  std::string json;
+  for (const Intake& intake : client.intakes) {
+    const auto measured = [&](uint64_t count) {
+      return intake.is_followed() ? std::to_string(count) : "null";
+    };
+    std::string results;
+    for (const auto& [topic, output] : intake.outputs) {
+      append_json_string(results += results.empty() ? "" : ",", topic);
+      results += fmt::format(R"(:{{"done":{},"repeated":{}}})", output.done, output.repeated);
+    }
+    append_json_string(json += json.empty() ? R"({"group":)" : R"(,{"group":)", intake.group);
+    append_json_string(json += R"(,"topic":)", intake.topic);
+    json += fmt::format(
+        R"(,"inputs":{},"done":{},"repeated":{},"dropped":{},"waiting":{},"longest_delay_ms":{},"results":{{{}}}}})",
+        intake.inputs, measured(intake.done), measured(intake.repeated), measured(intake.dropped),
+        intake.waiting, intake.delay_max_ns / 1'000'000, results);
+  }
+  return R"("inputs":[)" + json + "],";
+}
+
 std::string type_json(ClientType type) {
   switch (type) {
     case ClientType::kProducer: return R"("type":"producer",)";
@@ -83,11 +104,18 @@ uint64_t ClientAccount::refused_count() const {
   return count;
 }
 
+uint64_t ClientAccount::sum_of(uint64_t Intake::* count) const {
+  uint64_t sum = 0;
+  for (const Intake& intake : intakes) sum += intake.*count;
+  return sum;
+}
+
 Harm ClientAccount::harm() const {
   return {.lost = lost,
           .refused = refused_count() + in_doubt - in_flight,
           .doubled = doubled + sent_again,
           .processed_twice = processed_twice,
+          .dropped = sum_of(&Intake::dropped),
           .aborted_but_read = aborted_but_read,
           .never_processed = skipped + left_unread + given_up,
           .clients_ended = ended_with.empty() ? 0U : 1U,
@@ -108,6 +136,7 @@ std::string account_json(const Account& account) {
                           client.sent_again, client.deleted_unread, client.ends.count,
                           client.ends.count > 0 ? std::to_string(client.ends.exit_code) : "null");
     if (client.has_spoken || client.type == ClientType::kApplication) json += program_json(client);
+    if (!client.intakes.empty()) json += intakes_json(client);
     json += fmt::format(
         R"("longest_silence_ms":{},"longest_silence_at_ms":{},"partition_silences":{{{}}}}})",
         client.longest_silence.length_ns / 1'000'000, client.longest_silence.from_ns / 1'000'000,

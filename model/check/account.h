@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/harm/harm.h"
+#include "model/harm/intake.h"
 #include "model/stalls/stall.h"
 
 namespace faultline::check {
@@ -75,15 +76,21 @@ struct ClientAccount {
   int64_t unseen_ns = 0;
   int64_t unsure_reads_ns = 0;  // for so long it has either waited for records or not wanted any
 
+  std::vector<FollowedInput> own_records;  // see ResultCounts
+
+  // --- processors and programs; a group's first member has all ---
+  std::vector<Intake> intakes;
+
   // --- producers; each record sent is acked, refused or in doubt ---
   uint64_t sent = 0;                        // records that the application passed to the producer
   uint64_t acked = 0;                       // with acks=0: sent out
   std::map<std::string, uint64_t> refused;  // by error; none of these is in the log
   uint64_t in_doubt = 0;
   uint64_t in_flight = 0;  // of these: sent shortly before the end of the run, and still unanswered
-  uint64_t lost = 0;       // acked, but missing in the log although no retention deleted it
-  uint64_t doubled = 0;    // extra copies in the log
-  uint64_t lost_with_acks_0 = 0;    // of `lost`
+  std::string doubt_error;        // the last error of a broker that left one of these in doubt
+  uint64_t lost = 0;              // acked, but missing in the log although no retention deleted it
+  uint64_t doubled = 0;           // extra copies in the log
+  uint64_t lost_with_acks_0 = 0;  // of `lost`
   uint64_t doubled_idempotent = 0;  // of `doubled`
   uint64_t processed_twice = 0;     // see Harm for these three
   uint64_t aborted_but_read = 0;
@@ -109,6 +116,7 @@ struct ClientAccount {
   uint64_t lag_max = 0;   // records behind the end of a partition
 
   uint64_t refused_count() const;
+  uint64_t sum_of(uint64_t Intake::* count) const;
   Harm harm() const;
 };
 

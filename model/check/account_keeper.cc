@@ -12,17 +12,20 @@ namespace faultline::check {
 
 namespace {
 
-void add_writes(const WriteCounts& counts, ClientAccount& own) {
+void add_writes(const WriteCounts& counts, const std::set<std::string>& notes, ClientAccount& own) {
   own.sent = counts.sent;
   own.acked = counts.acked;
   own.refused = counts.refused;
   own.in_doubt = own.sent - own.acked - own.refused_count();
   own.in_flight = counts.in_flight;
+  own.doubt_error = counts.doubt_error;
   own.doubled = counts.doubled;
   own.doubled_idempotent = counts.doubled_idempotent;
-  own.sent_again = counts.sent_again;
-  own.sent_again_first = counts.sent_again_first;
-  own.processed_twice = counts.processed_twice;
+  for (const auto& [topic, again] : counts.sent_again) {
+    if (notes.contains(topic)) continue;
+    if (own.sent_again == 0) own.sent_again_first = again.second;
+    own.sent_again += again.first;
+  }
   own.aborted_but_read = counts.aborted_but_read;
   own.ended_with = counts.ended_with;
   own.latency_p50_ns = counts.latency.percentile(50);
@@ -155,16 +158,19 @@ void AccountKeeper::prove_losses(const ClientHistory& history, const PartitionHi
 }
 
 Account AccountKeeper::close(const ClientHistory& history, const RecordCounts& records,
-                             const std::map<int32_t, ReadCounts>& reads,
-                             const WaitCounts& waits) const {
+                             const std::map<int32_t, ReadCounts>& reads, const WaitCounts& waits,
+                             std::map<int32_t, ResultCounts> results) const {
   Account account = account_;
   count_sends(history, records, account);
   count_order(history, account);
   for (const auto& [node, number] : by_node_) {
     ClientAccount& own = account[number];
-    if (const auto found = records.clients.find(node); found != records.clients.end())
-      add_writes(found->second, own);
+    own.intakes = std::move(results[node].intakes);
+    own.own_records = std::move(results[node].own_records);
+    own.processed_twice = own.sum_of(&Intake::repeated);
     if (const auto found = reads.find(node); found != reads.end()) add_reads(found->second, own);
+    if (const auto found = records.clients.find(node); found != records.clients.end())
+      add_writes(found->second, results[node].notes, own);
     if (const auto left = waits.left_unread.find(own.name); left != waits.left_unread.end())
       own.left_unread += left->second;
     if (const auto unsure = waits.unsure_reads_ns.find(own.name);

@@ -13,6 +13,7 @@
 #include "broker/base/indexed_map.h"
 #include "broker/history/programs.h"
 #include "model/check/account.h"
+#include "model/harm/results.h"
 #include "model/state/by_partition.h"
 #include "model/state/event_bus.h"
 #include "model/state/partition_histories.h"
@@ -42,7 +43,8 @@ class AccountKeeper : public ClusterReader {
   void prove_losses(const ClientHistory& history, const PartitionHistories& logs,
                     RecordCounts& records) const;
   Account close(const ClientHistory& history, const RecordCounts& records,
-                const std::map<int32_t, ReadCounts>& reads, const WaitCounts& waits) const;
+                const std::map<int32_t, ReadCounts>& reads, const WaitCounts& waits,
+                std::map<int32_t, ResultCounts> results) const;
 
  private:
   struct Log {

@@ -209,6 +209,8 @@ inline constexpr Rule kRules[] = {
     {"reads-within-limit", "reads stall for at most expect.read_silence_max"},
     {"lag-within-limit", "records are read within expect.read_lag_max"},
     {"losses-within-limit", "no acknowledged record is lost, as expect.permitted_loss demands"},
+    {"drops-within-limit", "at most expect.dropped_max inputs are passed without a result"},
+    {"waiting-within-limit", "at most expect.waiting_max inputs still wait at the end"},
     {"duplicates-within-limit", "at most expect.duplicates_max records are duplicated"},
     {"refusals-within-limit", "at most expect.refused_max records are refused or in doubt"},
     {"stream-result-present", "each result is in its topic"},

@@ -57,6 +57,7 @@ CheckSuite::CheckSuite(const Options& options)
   const bool is_cluster = options.scope == Scope::kCluster;
   parties_ = subscribed<Parties>(bus_, options_.setup.clients);
   records_ = subscribed<SentRecords>(bus_, options_.setup.clients, options.uncompacted_topics);
+  results_ = subscribed<Results>(bus_, *parties_, *records_);
   receipts_ = std::make_unique<Receipts>(*parties_, *records_);
   waits_ = subscribed<Waits>(bus_, *parties_, *records_, *receipts_, options_.setup.least);
   bus_.subscribe(*receipts_);
@@ -152,7 +153,7 @@ void CheckSuite::dismiss_deleted(PropertyResult& result) const {
 bool CheckSuite::is_undecided() const {
   bool is_undecided = false;
   bus_.publish({{.time_ns = now_ns_}, place_}, EndProposed{is_undecided});
-  return is_undecided;
+  return results_->is_catching_up(now_ns_) || is_undecided;
 }
 
 void CheckSuite::measure(CheckReport& report) const {
@@ -160,7 +161,8 @@ void CheckSuite::measure(CheckReport& report) const {
   account_->prove_losses(clients(), partitions_, records);
   const std::vector<WantedRecords> wanted = records_->wanted(records.fates);
   const WaitCounts waits = waits_->count(wanted);
-  report.account = account_->close(clients(), records, receipts_->count(wanted, now_ns_), waits);
+  report.account = account_->close(clients(), records, receipts_->count(wanted, now_ns_), waits,
+                                   results_->count(records, wanted));
   std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
   for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
   report.lag_max_ns = waits.lag_max_ns;

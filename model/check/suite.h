@@ -77,6 +77,7 @@ class ExcuseFinder;
 class Parties;
 class Receipts;
 class ReplicaChecks;
+class Results;
 class SentRecords;
 class StallFinder;
 class Waits;
@@ -116,7 +117,8 @@ class CheckSuite final : public sim::EventObserver {
   void expect(const Disturbance& of_controllers, const Disturbance& of_machines);
   // Notes that a request of this node was failed or delayed on demand; -1: one between brokers.
   void disturb(int32_t node, int64_t delay_ns) { reach_.disturb(node, now_ns_ + delay_ns); }
-  // Returns whether a wait is still within its bound, so that the run should go on.
+  // Returns whether a wait is still within its bound, or a program is catching up, so that the run
+  // should go on.
   bool is_undecided() const;
   // Returns the report. Call it after the last event.
   CheckReport report();
@@ -155,6 +157,7 @@ class CheckSuite final : public sim::EventObserver {
   std::unique_ptr<Parties> parties_;
   std::unique_ptr<SentRecords> records_;
   std::unique_ptr<Receipts> receipts_;
+  std::unique_ptr<Results> results_;
   std::unique_ptr<Waits> waits_;
   std::unique_ptr<ExcuseFinder> excuse_finder_;
   std::unique_ptr<ClusterCauses> causes_;

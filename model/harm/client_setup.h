@@ -17,7 +17,9 @@ struct ClientSetup {
   bool is_opaque() const { return is_program && topics.empty() && partitions.empty(); }
 
   std::string name;
-  bool is_program = false;            // its events are derived from its traffic
+  bool is_program = false;  // its events are derived from its traffic
+  bool is_processor = false;
+  bool is_service = false;            // a program that must finish all its inputs
   std::string library{};              // that a shipped driver uses; otherwise empty
   std::string writes{};               // the first topic of a producer
   std::vector<std::string> topics{};  // those of which it, or its group, reads all partitions

@@ -14,6 +14,7 @@ struct Harm {
   uint64_t refused = 0;           // or in doubt
   uint64_t doubled = 0;           // further copies in the log
   uint64_t processed_twice = 0;   // inputs with several committed results
+  uint64_t dropped = 0;           // inputs without a result, which their reader has passed
   uint64_t aborted_but_read = 0;  // with read_committed
   uint64_t never_processed = 0;   // skipped, or still waiting for a reader that is far behind
   uint64_t clients_ended = 0;     // with an error
@@ -31,6 +32,7 @@ inline constexpr std::array kHarmKinds = {
     HarmKind{&Harm::refused, "refused"},
     HarmKind{&Harm::doubled, "doubled"},
     HarmKind{&Harm::processed_twice, "processed_twice"},
+    HarmKind{&Harm::dropped, "dropped"},
     HarmKind{&Harm::aborted_but_read, "aborted_but_read"},
     HarmKind{&Harm::never_processed, "never_processed"},
     HarmKind{&Harm::clients_ended, "clients_ended"},

@@ -25,6 +25,14 @@ SeenLog& SentRecords::log_of(const std::string& topic, int32_t partition) {
   return log;
 }
 
+std::vector<const SeenLog*> SentRecords::logs_of(const std::string& topic) const {
+  std::vector<const SeenLog*> logs;
+  for (auto each = logs_.lower_bound({topic, 0}); each != logs_.end() && each->first.topic == topic;
+       ++each)
+    logs.push_back(&each->second);
+  return logs;
+}
+
 // Only the last reader can overrule what it has found.
 SeenOffset& SentRecords::note_record(SeenLog& log, Offset offset, uint64_t digest, bool is_final) {
   SeenOffset& seen = log.offsets[offset];
@@ -96,8 +104,12 @@ void SentRecords::on(const Moment& moment, const history::SendFailed& event) {
 }
 
 void SentRecords::on(const Moment& moment, const history::SendUnknown& event) {
-  if (resolve(moment, event.send_id).first != nullptr && event.error == history::kSentAgain)
-    --counts_[moment.header.node].sent;
+  if (resolve(moment, event.send_id).first == nullptr) return;
+  WriteCounts& counts = counts_[moment.header.node];
+  if (event.error == history::kSentAgain) --counts.sent;
+  if (!event.error.contains(' ') && event.error != "REQUEST_TIMED_OUT" &&
+      event.error != "NETWORK_EXCEPTION")
+    counts.doubt_error = event.error;
 }
 
 void SentRecords::on(const Moment& moment, const history::SendRefused& event) {
@@ -113,15 +125,6 @@ void SentRecords::on(const Moment&, const history::SentAgain& event) {
 
 void SentRecords::on(const Moment&, const history::RecordKeyed& event) {
   keys_[event.digest] = {event.key, event.delete_retention_ms >= 0};
-}
-
-void SentRecords::on(const Moment& moment, const history::RecordDerived& event) {
-  const auto client = clients_.find(moment.header.node);
-  if (client == clients_.end()) return;
-  inputs_[event.digest] = {client->second.group,
-                           {event.topic, event.partition},
-                           event.offset,
-                           log_of(event.topic, event.partition).offsets.at(event.offset).digest};
 }
 
 void SentRecords::on(const Moment& moment, const history::TransactionBegun&) {
@@ -251,13 +254,14 @@ void SentRecords::on(const Moment& moment, const history::ReadThrough& event) {
 // --- the end ---
 
 RecordCounts SentRecords::count(int64_t end_ns) const {
-  RecordCounts counts{.fates = std::vector<Fate::Kind>(sends_.size()),
+  RecordCounts counts{.effects = std::vector<uint32_t>(sends_.size()),
+                      .was_read = std::vector<bool>(sends_.size()),
+                      .fates = std::vector<Fate::Kind>(sends_.size()),
                       .clients = {counts_.begin(), counts_.end()}};
   for (const auto& [key, writer] : writers_)
     for (const auto& [id, record] : writer.pending)
       if (end_ns - record.first->records[record.second].sent_ns < kStallMinNs)
         ++counts.clients[key.first].in_flight;
-  std::map<Input, int> results;
   std::set<EventId> stored;  // first sends of which a log has a record
   for (const auto& [name, log] : logs_) {
     const std::vector<Fate> fates = fates_of(log, keys_);
@@ -271,15 +275,19 @@ RecordCounts SentRecords::count(int64_t end_ns) const {
       if (record.is_idempotent) own.doubled_idempotent += fate.more_copies;
       if (fate.is_delivered && record.transaction == TransactionEnd::kAborted)
         ++own.aborted_but_read;
-      const bool has_effect =
-          fate.is_delivered || (fate.is_stored && fate.kind != Fate::kLost &&
-                                record.transaction == TransactionEnd::kCommitted);
-      const auto input = has_effect ? inputs_.find(record.digest) : inputs_.end();
-      if (input != inputs_.end() && ++results[input->second] == 2) ++own.processed_twice;
+      const bool is_plain = record.transaction == TransactionEnd::kNone;
+      const bool is_kept = fate.is_stored || counts.fates[record.number] == Fate::kRemoved;
+      counts.was_read[record.number] = !is_plain && fate.is_delivered;
+      if (is_plain && is_kept)
+        counts.effects[record.number] = 1 + fate.more_copies;
+      else if (!is_plain)
+        counts.effects[record.number] =
+            fate.is_delivered || (is_kept && record.transaction == TransactionEnd::kCommitted);
       const auto first = first_sends_.find(sends_[record.number]);
       if (first == first_sends_.end() || !fate.is_stored) continue;
-      if (!stored.insert(first->second).second && own.sent_again++ == 0)
-        own.sent_again_first = contents_.at(first->second);
+      if (stored.insert(first->second).second) continue;
+      auto& [again, content] = own.sent_again[name.topic];
+      if (again++ == 0) content = contents_.at(first->second);
     }
   }
   return counts;

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <tuple>
 
 #include "broker/history/clients.h"
 #include "broker/history/compaction.h"
@@ -34,18 +33,25 @@ struct WriteCounts {
   uint64_t acked = 0;
   std::map<std::string, uint64_t> refused;
   uint64_t in_flight = 0;
+  std::string doubt_error;
   DurationCounts latency;
   uint64_t doubled = 0;
   uint64_t doubled_idempotent = 0;
-  uint64_t sent_again = 0;
-  std::string sent_again_first;
-  uint64_t processed_twice = 0;
+  // By topic: how many, and the first.
+  std::map<std::string, std::pair<uint64_t, std::string>> sent_again;
   uint64_t aborted_but_read = 0;
   std::string ended_with;
 };
 
 struct RecordCounts {
-  std::vector<Fate::Kind> fates;           // by SentRecord::number
+  // Returns how many copies of the record have taken effect.
+  uint32_t effects_of(const SentRecord& record) const {
+    return fates[record.number] == Fate::kLost ? was_read[record.number] : effects[record.number];
+  }
+
+  std::vector<uint32_t> effects;  // by SentRecord::number
+  std::vector<bool> was_read;     // the same: it was committed and read, even if it is lost
+  std::vector<Fate::Kind> fates;  // by SentRecord::number
   std::map<int32_t, WriteCounts> clients;  // by node
 };
 
@@ -75,7 +81,6 @@ class SentRecords {
   void on(const Moment& moment, const history::SendRefused& event);
   void on(const Moment& moment, const history::SentAgain& event);
   void on(const Moment& moment, const history::RecordKeyed& event);
-  void on(const Moment& moment, const history::RecordDerived& event);
   void on(const Moment& moment, const history::TransactionBegun& event);
   void on(const Moment& moment, const history::TransactionEnding& event);
   void on(const Moment& moment, const history::TransactionEnded& event);
@@ -96,6 +101,7 @@ class SentRecords {
   const SeenLog& log(const std::string& topic, int32_t partition) {
     return log_of(topic, partition);
   }
+  std::vector<const SeenLog*> logs_of(const std::string& topic) const;
 
   RecordCounts count(int64_t end_ns) const;
   // Returns the wanted records of each log, by its number.
@@ -104,8 +110,6 @@ class SentRecords {
  private:
   using ClientKey = std::pair<int32_t, uint64_t>;  // (node, entity)
   using RecordRef = std::pair<SeenLog*, size_t>;
-  // The group that has read a record, and its partition, offset and digest.
-  using Input = std::tuple<std::string, TopicPartition, Offset, uint64_t>;
   struct Writer {
     std::map<int64_t, RecordRef> pending;  // by send id
     int64_t delay_ns = 0;                  // of its next record
@@ -136,7 +140,6 @@ class SentRecords {
   std::set<std::string> deleted_;
   std::deque<EventId> sends_;  // by SentRecord::number
   RecordKeys keys_;
-  IndexedMap<uint64_t, Input> inputs_;  // by the digest of their result
   // Records that programs sent several times: the first send of each, by send.
   std::map<EventId, EventId> first_sends_;
   std::map<EventId, std::string> contents_;  // by first send

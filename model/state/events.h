@@ -20,6 +20,7 @@
 #include "broker/history/quorum.h"
 #include "broker/history/records.h"
 #include "broker/history/replicas.h"
+#include "broker/history/results.h"
 #include "broker/history/shares.h"
 #include "broker/history/snapshots.h"
 #include "broker/history/states.h"
@@ -72,7 +73,8 @@ using RecordedEvents = EventTypes<
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
     history::TopicReadBack, history::WorkBegan, history::ClosingBegan, history::EpisodeBegan,
     history::EpisodeEnded, history::ShareReceived, history::ShareWorked, history::ClientNamed,
-    history::SendDelayed, history::SendRetried, history::ReadFrom>;
+    history::SendDelayed, history::SendRetried, history::ReadFrom, history::IdsFound,
+    history::TopicMissed>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

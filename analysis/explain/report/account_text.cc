@@ -28,7 +28,7 @@ std::string producer_line(const check::ClientAccount& client) {
   if (client.in_doubt > 0) text += fmt::format(", {} in doubt", grouped(client.in_doubt));
   text += fmt::format(", {} lost", grouped(client.lost));
   if (client.doubled > 0) text += fmt::format(", {} doubled", grouped(client.doubled));
-  if (client.processed_twice > 0)
+  if (client.processed_twice > 0 && client.intakes.empty())
     text += fmt::format(", {} inputs processed twice", grouped(client.processed_twice));
   if (client.aborted_but_read > 0)
     text += fmt::format(", {} aborted but read", grouped(client.aborted_but_read));
@@ -108,6 +108,26 @@ std::string parts_text(const check::ClientAccount& client) {
              : text;
 }
 
+std::string intakes_text(const check::ClientAccount& client) {
+  std::string text;
+  for (const check::Intake& intake : client.intakes) {
+    if (intake.inputs == 0 || (!intake.is_followed() && client.sent == 0)) continue;
+    text += fmt::format("; {} inputs from {}{}: ", grouped(intake.inputs), intake.topic,
+                        intake.group.empty() ? "" : " in group " + intake.group);
+    if (!intake.is_followed()) {
+      text += "results not measured, as none has the id or the value of an input";
+      continue;
+    }
+    text += fmt::format("{} done, {} of them repeated, {} dropped, {} still waiting",
+                        grouped(intake.done), grouped(intake.repeated), grouped(intake.dropped),
+                        grouped(intake.waiting));
+    for (const auto& [topic, output] : intake.outputs)
+      if (intake.outputs.size() > 1)
+        text += fmt::format(", {} with a result in {}", grouped(output.done), topic);
+  }
+  return text;
+}
+
 void add_client(const check::ClientAccount& one, check::ClientAccount& sum) {
   using Client = check::ClientAccount;
   for (const auto count :
@@ -144,9 +164,8 @@ std::string account_line(const check::ClientAccount& client) {
     text += (text.empty() ? "" : "; ") + consumer_line(client);
   text =
       text.empty() ? "sent and read nothing" : text + "; " + silence_text(client.longest_silence);
-  if (!is_application && client.has_spoken && client.sent > 0 && client.read > 0)
-    text += "; inputs with several results are not measured";
-  text += partition_text(client) + parts_text(client) + ends_text(client.ends);
+  text +=
+      intakes_text(client) + partition_text(client) + parts_text(client) + ends_text(client.ends);
   // Not a failure if it is a service. A test program that hangs must not pass unnoticed.
   const bool still_runs = is_application && client.ends.count == 0;
   return text + (still_runs ? "; still running at the end" : "");

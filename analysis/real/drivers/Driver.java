@@ -45,10 +45,12 @@ public class Driver {
     }
   }
 
-  static void send(String topic, Integer partition, String key) {
+  // A result quotes the start of its source, which has the id of that input.
+  static void send(String topic, Integer partition, String key, String source) {
     long number = sends++;
     String[] sizes = job.get("value_size").split(",");
     String value = job.get("id") + ":" + started + ":" + number;
+    if (source != null) value += " " + source.substring(0, Math.min(200, source.length())).replaceAll("\\.+$", "");
     if (job.get("fields").isEmpty()) {
       value += ".".repeat((int) Math.max(0, between(sizes[0], sizes[1]) - value.length()));
     } else {
@@ -111,8 +113,8 @@ public class Driver {
       long key = kind.equals("sequence") ? number % number("key_count") : random.nextLong(number("key_count"));
       if (kind.equals("zipf")) key = Math.abs(Arrays.binarySearch(weights, random.nextDouble(weights[weights.length - 1])) + 1);
       TopicPartition turn = partitions.get((int) (number % partitions.size()));
-      if (kind.equals("each-partition")) send(turn.topic(), turn.partition(), null);
-      else send(topics[(int) (number % topics.length)], null, kind.equals("none") ? null : "key-" + key);
+      if (kind.equals("each-partition")) send(turn.topic(), turn.partition(), null, null);
+      else send(topics[(int) (number % topics.length)], null, kind.equals("none") ? null : "key-" + key, null);
       size = (size + 1) % number("transaction_size");
       if (isTransactional && size == 0) endTransaction(Map.of());
     }
@@ -131,7 +133,7 @@ public class Driver {
       for (ConsumerRecord<String, String> record : records) {
         System.out.println("record " + record.topic() + " " + record.partition() + " " + record.offset() + " " + record.timestamp());
         Thread.sleep(number("record_ns") / 1_000_000, (int) (number("record_ns") % 1_000_000));
-        if (producer != null) send(job.get("to"), null, record.key());
+        if (producer != null) send(job.get("to"), null, record.key(), record.value());
         ends.put(new TopicPartition(record.topic(), record.partition()), new OffsetAndMetadata(record.offset() + 1));
       }
       if (producer != null && !endTransaction(ends))

@@ -29,6 +29,7 @@ class Record(NamedTuple):
     offset: int
     timestamp: int
     key: bytes | None
+    value: bytes | None
 
 
 def witness(*words: object) -> None:
@@ -83,7 +84,8 @@ class Librdkafka:
         for each in found:
             if each.error() and each.error().fatal():
                 raise self.kafka.KafkaException(each.error())
-        return [Record(each.topic(), each.partition(), each.offset(), each.timestamp()[1], each.key()) for each in found if not each.error()]
+        return [Record(each.topic(), each.partition(), each.offset(), each.timestamp()[1], each.key(), each.value())
+                for each in found if not each.error()]
 
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = [self.kafka.TopicPartition(*place, end) for place, end in ends.items()]
@@ -153,7 +155,8 @@ class KafkaPython:
             found = self.consumer.poll(timeout_ms=500)
         except self.kafka.errors.KafkaTimeoutError:
             return []
-        return [Record(each.topic, each.partition, each.offset, each.timestamp, each.key) for some in found.values() for each in some]
+        return [Record(each.topic, each.partition, each.offset, each.timestamp, each.key, each.value)
+                for some in found.values() for each in some]
 
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = {self.kafka.TopicPartition(*place): self.kafka.structs.OffsetAndMetadata(end, "", -1) for place, end in ends.items()}
@@ -173,9 +176,10 @@ prefix = f"{JOB['id']}:{time.monotonic_ns()}:"
 numbers, transactions = itertools.count(), itertools.count(1)
 
 
-def send(topic: str, partition: int | None, key: bytes | None) -> None:
+def send(topic: str, partition: int | None, key: bytes | None, source: bytes = b"") -> None:
+    """A result quotes the start of its `source`, which has the id of that input."""
     number = next(numbers)
-    value = f"{prefix}{number}".ljust(random.randint(*map(int, JOB["value_size"].split(","))), ".")
+    value = f"{prefix}{number} {source[:200].decode(errors='replace').rstrip('.')}".rstrip().ljust(random.randint(*map(int, JOB["value_size"].split(","))), ".")
     if JOB["fields"]:
         value = json.dumps({"id": f"{prefix}{number}", **{name: random.randint(*ends) for name, ends in json.loads(JOB["fields"]).items()}})
 
@@ -254,7 +258,7 @@ def consume() -> None:
             witness("record", *record[:4])
             time.sleep(int(JOB["record_ns"]) / 1e9)
             if library.producer is not None:
-                send(JOB["to"], None, record.key)
+                send(JOB["to"], None, record.key, record.value or b"")
         if records and library.producer is not None and not end_transaction({each[:2]: each.offset + 1 for each in records}):
             for place, offset in {each[:2]: each.offset for each in reversed(records)}.items():
                 library.seek(place, offset)

@@ -27,6 +27,7 @@ constexpr Headline kHeadlines[] = {
     {&Harm::refused, "REFUSED", "record", "failed or in doubt", ""},
     {&Harm::doubled, "DOUBLED", "record", "stored again", "H3"},
     {&Harm::processed_twice, "REPEATED", "input", "with more than one committed result", "T3"},
+    {&Harm::dropped, "DROPPED", "input", "without a result", ""},
     {&Harm::aborted_but_read, "ABORTED", "aborted record", "read as committed", "T1"},
     {&Harm::never_processed, "UNREAD", "record", "never processed", "Sg4"},
     {&Harm::clients_ended, "ENDED", "client", "with an error", ""},
@@ -69,18 +70,28 @@ void add_causes(const Headline& headline, const ClientAccount& client,
   };
   if (headline.count == &Harm::refused) {
     for (const auto& [error, count] : client.refused) add(error, count);
-    add("the producer gave up or ended before it knew the result", rest);
+    add("the producer gave up or ended before it knew the result" +
+            (client.doubt_error.empty() ? "" : ", after " + client.doubt_error),
+        rest);
   } else if (headline.count == &Harm::doubled) {
     add("a producer without enable.idempotence repeated a request",
         client.doubled - client.doubled_idempotent);
     add("the program or its library sent the same key and value again", client.sent_again);
   } else if (headline.count == &Harm::processed_twice) {
+    if (client.has_spoken)
+      add("the program worked on them again, repeated a request, or has several results on purpose",
+          rest);
     const check::PropertyResult* const once = report.property("St2");
     if (once != nullptr && once->violations > 0)
       add(fmt::format("\"{}\" was broken", once->property.name), rest);
     if (once != nullptr && once->permitted > 0)
       add("a stream with processing.guarantee=at_least_once read them again",
           std::min(rest, once->permitted));
+  } else if (headline.count == &Harm::dropped) {
+    if (client.lost > 0) add("their results were lost", std::min(rest, client.lost));
+    add("the reader skipped them", std::min(rest, client.skipped));
+    if (client.has_spoken)
+      add("the program went on without a stored result; it may also filter them on purpose", rest);
   } else if (headline.count == &Harm::never_processed) {
     add("the reader skipped them: `faultline why --symptom skipped FILE` finds the cause",
         client.skipped);
@@ -98,6 +109,18 @@ void add_causes(const Headline& headline, const ClientAccount& client,
         rest);
   }
   add(checkers_cause(headline, report), rest);
+}
+
+// The first member of a group has some counts for all members.
+std::string name_in(const Headline& headline, const ClientAccount& client) {
+  std::string group;
+  if (headline.count == &Harm::never_processed && client.left_unread + client.given_up > 0)
+    group = client.group;
+  for (const check::Intake& intake : client.intakes)
+    if ((headline.count == &Harm::dropped && intake.dropped > 0) ||
+        (headline.count == &Harm::processed_twice && intake.repeated > 0))
+      group = intake.group;
+  return group.empty() ? client.name : "group " + group;
 }
 
 void add_unseen(const check::CheckReport& report, OutcomeLines& lines) {
@@ -140,9 +163,7 @@ OutcomeLines harm_lines(const check::CheckReport& report) {
     std::map<std::string, uint64_t> causes;
     for (const ClientAccount& client : report.account) {
       if (client.harm().*headline.count == 0) continue;
-      const bool is_of_group = headline.count == &Harm::never_processed &&
-                               client.left_unread + client.given_up > 0 && !client.group.empty();
-      const std::string name = is_of_group ? "group " + client.group : client.name;
+      const std::string name = name_in(headline, client);
       if (std::ranges::count(clients, name) == 0) clients.push_back(name);
       add_causes(headline, client, report, causes);
     }

@@ -55,7 +55,7 @@ class ApplicationObserver final : public guest::GuestObserver {
         client_(client),
         life_(life),
         signals_(signals),
-        names_(&env.probe),
+        names_(&env.probe, signals.writers),
         transactions_(env.probe, names_),
         sends_(env.probe, env.clock, names_, life.sent, delivery_timeout_of(client)),
         groups_(env.probe, names_),
@@ -81,7 +81,7 @@ class ApplicationObserver final : public guest::GuestObserver {
   bool is_halted() const override { return effects_.is_halted(); }
   bool ended(int exit_code) override {
     tap_.end();
-    life_.has_ended = exit_code == 0 || life_.has_to_end;
+    life_.has_ended = (exit_code == 0 && !client_.is_service) || life_.has_to_end;
     // Like a built-in client, a driver ends for good only at its stop time or with an error.
     const bool is_interrupted =
         is_driver(client_) && !time_.is_due() && (exit_code == 0 || exit_code == kTerminated);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/guest/wire_names.h"
 
+#include "broker/history/results.h"
 #include "broker/wire/messages/api_versions.h"
 #include "broker/wire/messages/consumer_group_heartbeat.h"
 #include "broker/wire/messages/heartbeat.h"
@@ -73,8 +74,13 @@ void WireNames::on_answer(const Exchange& exchange, const Slice& body) {
   if (exchange.api != wire::ApiKey::kMetadata) return;
   const auto metadata = exchange.read<wire::MetadataResponse>(body);
   if (!metadata) return;
-  for (const auto& topic : metadata->topics)
-    if (topic.name) topics_[key_of(topic.topic_id)] = *topic.name;
+  for (const auto& topic : metadata->topics) {
+    if (!topic.name) continue;
+    topics_[key_of(topic.topic_id)] = *topic.name;
+    if (probe_ != nullptr && topic.error_code == wire::KafkaError::kUnknownTopicOrPartition &&
+        missed_.insert(*topic.name).second)
+      emit(*probe_, number_of(exchange.client_id), history::TopicMissed{*topic.name});
+  }
 }
 
 std::string WireNames::topic(const std::string& name, const Uuid& id) const {

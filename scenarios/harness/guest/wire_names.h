@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -20,7 +22,11 @@ namespace faultline::scenarios {
 class WireNames final : public WireListener {
  public:
   // `probe`: where the clients of a program are named; null for the traffic of a broker.
-  explicit WireNames(Probe* probe = nullptr) : probe_(probe) {}
+  // `writers`: see RunSignals; it must outlive this object.
+  explicit WireNames(Probe* probe = nullptr, std::span<const std::string> writers = {})
+      : probe_(probe), writers_(writers) {}
+
+  std::span<const std::string> writers() const { return writers_; }
 
   void on_request(const Exchange& exchange, const Slice& body) override;
   void on_answer(const Exchange& exchange, const Slice& body) override;
@@ -56,6 +62,8 @@ class WireNames final : public WireListener {
   void note_speaker(const Exchange& exchange, const Slice& body);
 
   Probe* const probe_;
+  const std::span<const std::string> writers_;
+  std::set<std::string> missed_;                         // topics
   std::map<std::string, history::ClientNamed> clients_;  // by client id
   std::map<std::string, std::string> topics_;            // by id
   std::map<std::pair<std::string, std::string>, uint64_t> numbers_;

@@ -10,6 +10,7 @@
 #include "broker/history/transactions.h"
 #include "broker/wire/record.h"
 #include "broker/wire/record_batch.h"
+#include "scenarios/harness/guest/record_ids.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -111,10 +112,12 @@ void WireReads::note_records(uint64_t consumer, const TopicPartition& partition,
     } else if (const auto plain =
                    wire::plain_records(records.subslice(at, batch->size()), kFetchedBytesMax)) {
       wire::RecordIterator each(plain->view(), batch->record_count());
-      while (const auto record = each.next())
-        if (record->offset_in(*batch) >= wanted.offset)
-          polled.records.push_back({record->offset_in(*batch), client::digest_on_wire(*record),
-                                    record->timestamp_in(*batch)});
+      while (const auto record = each.next()) {
+        if (record->offset_in(*batch) < wanted.offset) continue;
+        note_ids(probe_, consumer, *record, /*is_sent=*/false, names_.writers());
+        polled.records.push_back({record->offset_in(*batch), client::digest_on_wire(*record),
+                                  record->timestamp_in(*batch)});
+      }
     }
     next = std::max(next, batch->next_offset());
     at += batch->size();

@@ -213,9 +213,17 @@ void RunNodes::start_clients() {
     signals_.are_streams_read = false;
     world_.start(stream_reader_node_);
   }
+  for (const Client& client : scenario_.clients)
+    if (client.type != ClientType::kApplication) signals_.writers.push_back(client.id);
+  start_each_client(/*is_at_end=*/false);
+}
+
+void RunNodes::start_each_client(bool is_at_end) {
   for (const Client& client : scenario_.clients) {
+    if (client.is_at_end != is_at_end) continue;
     const bool ends_by_itself = client.type == ClientType::kProducer ||
-                                client.type == ClientType::kScript || is_awaited(scenario_, client);
+                                client.type == ClientType::kScript || is_at_end ||
+                                is_awaited(scenario_, client);
     if (ends_by_itself) signals_.producers_running.insert(client.id);
     world_.start(nodes_.at(client.id));
   }

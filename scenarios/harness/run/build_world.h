@@ -36,6 +36,7 @@ class RunNodes {
   void start_brokers();
   void start_set_up();
   void start_clients();
+  void start_each_client(bool is_at_end);  // those with this value of `at_end`
   void start_audit();
   void start_monitor(MonitorSignals& signals);
 

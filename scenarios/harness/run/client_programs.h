@@ -41,6 +41,8 @@ struct RunSignals {
   bool is_set_up = false;                   // the topics can be used
   std::string set_up_error;                 // why the set-up failed
   std::set<std::string> producers_running;  // ids of those that have not finished yet
+  int64_t samples_sent = 0;
+  std::vector<std::string> writers;  // the clients whose names begin the ids of records
   bool is_audited = false;
   Instant audit_busy_until;      // the run goes on until then, because the audit is making progress
   bool are_streams_read = true;  // false while the stream reader still has records to read

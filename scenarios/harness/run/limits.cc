@@ -32,8 +32,19 @@ class LimitChecks {
       refused_ns = std::min(refused_ns, stall.refused_ns);
     judge_count(harm_.refused, expect_.refused_max, "refused or in doubt",
                 about("producers", "refusals-within-limit", refused_ns));
-    judge_count(harm_.doubled + harm_.processed_twice, expect_.duplicates_max, "duplicated",
+    uint64_t copied = 0;  // these are both doubled and processed twice
+    uint64_t waiting = 0;
+    for (const check::ClientAccount& client : report_.account) {
+      copied += client.sum_of(&check::Intake::copied);
+      waiting += client.sum_of(&check::Intake::waiting);
+    }
+    judge_count(std::max(harm_.doubled, copied) + harm_.processed_twice - copied,
+                expect_.duplicates_max, "duplicated",
                 about("producers", "duplicates-within-limit"));
+    judge_count(harm_.dropped, expect_.dropped_max, "dropped",
+                about("inputs", "drops-within-limit"));
+    judge_count(waiting, expect_.waiting_max, "still waiting",
+                about("inputs", "waiting-within-limit"));
     if (expect_.permitted_loss == PermittedLoss::kNone) judge_losses();
     note_unmeasured();
     result_.verdict = result_.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
@@ -112,6 +123,14 @@ class LimitChecks {
     doubt(harm_.not_read_back > 0 && expect_.permitted_loss == PermittedLoss::kNone,
           "permitted_loss", kUnread);
     doubt(harm_.not_read_back > 0 && expect_.duplicates_max >= 0, "duplicates_max", kUnread);
+    doubt(harm_.not_read_back > 0 && expect_.dropped_max >= 0, "dropped_max", kUnread);
+    std::vector<const check::Intake*> intakes;
+    for (const check::ClientAccount& client : report_.account)
+      for (const check::Intake& intake : client.intakes) intakes.push_back(&intake);
+    doubt(expect_.dropped_max >= 0 && std::ranges::none_of(intakes, &check::Intake::is_followed),
+          "dropped_max", "no result has the id or the value of an input");
+    doubt(expect_.waiting_max >= 0 && intakes.empty(), "waiting_max",
+          "no processor or program has read an input");
     for (const check::ClientAccount& client : report_.account) {
       const bool is_own = client.type == check::ClientType::kApplication;
       const bool is_program = is_own || client.has_spoken;
@@ -126,9 +145,14 @@ class LimitChecks {
             fmt::format("it is unknown whether {} still wanted records", client.name));
       doubt(expect_.read_lag_max && is_program && client.read > 0, "read_lag_max",
             fmt::format("the wire does not show when {} processes a record", client.name));
-      doubt(expect_.duplicates_max >= 0 && is_program && client.read > 0 && client.sent > 0,
-            "duplicates_max",
-            fmt::format("it is unknown which results of {} belong to which input", client.name));
+      for (const check::Intake& intake : client.intakes) {
+        if (intake.is_followed() || intake.inputs == 0 || client.sent == 0) continue;
+        const std::string why =
+            fmt::format("no result of {} has the id or the value of an input from {}", client.name,
+                        intake.topic);
+        doubt(expect_.duplicates_max >= 0, "duplicates_max", why);
+        doubt(expect_.dropped_max >= 0, "dropped_max", why);
+      }
     }
   }
 

@@ -148,7 +148,10 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       record.topic = client_.topics[static_cast<size_t>(number) % client_.topics.size()];
       if (client_.keys.distribution != KeyDistribution::kNone) record.key = make_key(number);
     }
-    record.value = client_.fields.empty() ? make_value(number) : make_object(number);
+    if (!client_.samples.empty())
+      record.value = make_sample(number);
+    else
+      record.value = client_.fields.empty() ? make_value(number) : make_object(number);
     if (lateness_.chance(client_.late.share))
       record.timestamp_ms = (env_.clock.wall_now() + -client_.late.by).to_ms();
     const int64_t delete_every = client_.keys.delete_every;
@@ -186,6 +189,14 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       std::memset(value.extend(rest), '.', rest);
     }
     return std::move(value).freeze();
+  }
+
+  Slice make_sample(int64_t number) {
+    std::string value = client_.samples[static_cast<size_t>(number) % client_.samples.size()];
+    const std::string id = std::to_string(kFirstSampleId + signals_.samples_sent++);
+    for (size_t at = 0; (at = value.find(kIdPlace, at)) != value.npos;)
+      value.replace(at, kIdPlace.size(), id);
+    return Slice::copy_of(value);
   }
 
   Slice make_object(int64_t number) {

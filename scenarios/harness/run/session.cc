@@ -238,6 +238,9 @@ class Run {
         kernel.now() + (scenario_.cluster.has_own_brokers() ? kUndecidedMax : kRealUndecidedMax);
     while (checks_.is_undecided() && !kernel.is_stopped() && kernel.now() < latest)
       pace_.run_until(kernel.now() + seconds(1));
+    signals_.producers_running.clear();
+    run_nodes_.start_each_client(/*is_at_end=*/true);
+    pace_.run_until(kernel.now() + kFlushMax, [&] { return signals_.producers_running.empty(); });
     phase_ = "reading back";
     run_nodes_.start_audit();
     const auto is_read = [&] { return signals_.is_audited && signals_.are_streams_read; };

@@ -19,7 +19,10 @@ namespace faultline::scenarios {
 namespace {
 
 check::ClientSetup setup_of(const Client& client) {
-  check::ClientSetup setup{.name = client.id, .is_program = client.is_program()};
+  check::ClientSetup setup{.name = client.id,
+                           .is_program = client.is_program(),
+                           .is_processor = client.type == ClientType::kProcessor,
+                           .is_service = client.is_service};
   if (client.type == ClientType::kApplication || client.type == ClientType::kScript) return setup;
   if (setup.is_program) setup.library = library_of(client).id;
   const auto ns = [&](const char* name) { return milliseconds(client_integer(client, name)).ns; };

@@ -88,6 +88,14 @@ void describe_values(Visitor& v, Client& client, bool applies) {
        .key_doc = "Name of the field.",
        .shorthand = "range",
        .takes_list = true});
+  v.texts({.name = "samples",
+           .doc = "Values that the client sends in turn. In each, {{id}} stands for a unique "
+                  "number of ten digits.",
+           .applies = applies,
+           .applies_to = kProducers,
+           .default_text = "none",
+           .is_default = client.samples.empty()},
+          client.samples, Names::kAnything);
   if (v.begin_object({.name = "late",
                       .doc = "Gives some records older timestamps than their neighbours.",
                       .applies = applies,
@@ -191,6 +199,18 @@ void describe_application(Visitor& v, Client& client, bool applies) {
              .applies = applies,
              .applies_to = kApplications},
             client.has_disk);
+  v.boolean({.name = "service",
+             .doc = "Whether the program is restarted even after exit code 0, and the run waits "
+                    "until it has caught up with its inputs.",
+             .applies = applies,
+             .applies_to = kApplications},
+            client.is_service);
+  v.boolean({.name = "at_end",
+             .doc = "Whether the program starts only when the workload is over and the other "
+                    "clients have caught up, for example to check their results.",
+             .applies = applies,
+             .applies_to = kApplications},
+            client.is_at_end);
   v.duration({.name = "delivery_timeout",
               .doc = "delivery.timeout.ms of the program's producers, if it sets one: they ignore "
                      "responses that come later.",

@@ -279,6 +279,15 @@ void describe_expectation(Visitor& v, Expectation& expect) {
       {.name = "duplicates_max",
        .doc = "How many records may be doubled in the log or processed twice; -1: any number."},
       expect.duplicates_max, {-1, INT32_MAX});
+  v.integer(
+      {.name = "dropped_max",
+       .doc = "How many inputs a processor or program may pass without a result; -1: any number."},
+      expect.dropped_max, {-1, INT32_MAX});
+  v.integer(
+      {.name = "waiting_max",
+       .doc =
+           "How many inputs may still wait for a processor or program at the end; -1: any number."},
+      expect.waiting_max, {-1, INT32_MAX});
 }
 
 void describe_rules(Visitor& v, Scenario& scenario) {

@@ -120,6 +120,7 @@ void resolve_library(Client& client, const std::string& path, const Places& plac
   }
   client.config = std::move(config);
   if (client.late.share.numerator > 0) refuse("late", "drivers do not set timestamps");
+  if (!client.samples.empty()) refuse("samples", "drivers make their own values");
   if (client.keys.delete_every > 0) refuse("keys.delete_every", "drivers send no tombstones");
   constexpr int64_t kZipfKeysMax = 1'000'000;
   if (client.keys.distribution == KeyDistribution::kZipf && client.keys.count > kZipfKeysMax)

@@ -246,6 +246,14 @@ void Resolver::client(const Client& client, const std::string& path) {
       break;
     }
   }
+  for (size_t i = 0; i < client.samples.size(); ++i)
+    if (!client.samples[i].contains(kIdPlace))
+      error(fmt::format("{}.samples[{}]", path, i), "this value has no place for its id",
+            fmt::format("put {} into it, so that each record is unique", kIdPlace));
+  if (!client.samples.empty() && !client.fields.empty())
+    error(path + ".samples", "a producer has either samples or fields");
+  if (client.is_service && client.is_at_end)
+    error(path + ".service", "a program that starts at the end must end, so it is no service");
   if (client.stop && *client.stop <= client.start) {
     error(path + ".stop",
           fmt::format("stops at {}, before it starts at {}", format_duration(*client.stop),

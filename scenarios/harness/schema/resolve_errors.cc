@@ -43,6 +43,8 @@ void resolve_errors(const Scenario& scenario, const Places& places, Report& repo
   };
   std::vector<std::string_view> topics;
   for (const Topic& topic : scenario.topics) topics.push_back(topic.name);
+  const bool may_create_topics =
+      std::ranges::count(scenario.clients, ClientType::kApplication, &Client::type) > 0;
   for (size_t i = 0; i < scenario.errors.size(); ++i) {
     const RequestError& error = scenario.errors[i];
     const std::string path = fmt::format("errors[{}]", i);
@@ -62,7 +64,7 @@ void resolve_errors(const Scenario& scenario, const Places& places, Report& repo
       report.error(places.find(path + ".error"), path + ".error",
                    "this error needs a delay: the time for which the response is held back",
                    "add \"delay\": \"2s\"");
-    check(path + ".topic", "topic", error.topic, topics, "");
+    if (!may_create_topics) check(path + ".topic", "topic", error.topic, topics, "");
     if (error.at >= scenario.time)
       report.error(places.find(path + ".at"), path + ".at",
                    fmt::format("{} is too late: the workload ends at {}", format_duration(error.at),

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "broker/base/prng.h"
@@ -84,6 +85,10 @@ struct LateRecords {
   Duration by;
 };
 
+// In a sample record, this stands for kFirstSampleId, or one of the numbers after it.
+inline constexpr std::string_view kIdPlace = "{{id}}";
+inline constexpr int64_t kFirstSampleId = 1'357'000'000;
+
 // Any exit code, or none because the application is still running.
 inline constexpr int64_t kAnyExit = -1;
 
@@ -135,7 +140,8 @@ struct Client {
   Arrivals arrivals = Arrivals::kRandom;
   Keys keys;
   SizeRange value_size{100, 100};
-  std::vector<ValueField> fields;  // if not empty, values are JSON objects with these fields
+  std::vector<ValueField> fields;    // if not empty, values are JSON objects with these fields
+  std::vector<std::string> samples;  // if not empty, the values, in turn; each contains kIdPlace
   LateRecords late;
 
   // Consumer: the partitions it reads. If the file names none, all partitions of its topics.
@@ -170,7 +176,9 @@ struct Client {
   Duration call_time = microseconds(1);  // cost of each system call of the program
   int64_t exit = kAnyExit;  // exit code that the program must end with; see run/application_ends.h
   Duration delivery_timeout = seconds(120);  // delivery.timeout.ms of its producers
-  bool has_disk = false;                     // its files are on a simulated disk
+  bool is_service = false;  // it is always restarted, and the run waits until it has caught up
+  bool is_at_end = false;   // it starts when the others have caught up
+  bool has_disk = false;    // its files are on a simulated disk
 
   // Kafka's client configuration under Kafka's names ("acks", "linger.ms", "fetch.min.bytes"). The
   // short keys of the file (acks, idempotence, linger, batch_size, compression) are stored here,
@@ -255,6 +263,8 @@ struct Expectation {
   int64_t refused_max = -1;  // -1: no limit
   std::optional<Duration> read_lag_max{};
   int64_t duplicates_max = -1;
+  int64_t dropped_max = -1;
+  int64_t waiting_max = -1;
 
   // Returns only what the checkers judge, without what is expected of their verdict.
   Expectation limits() const {
@@ -265,7 +275,9 @@ struct Expectation {
             .read_silence_max = read_silence_max,
             .refused_max = refused_max,
             .read_lag_max = read_lag_max,
-            .duplicates_max = duplicates_max};
+            .duplicates_max = duplicates_max,
+            .dropped_max = dropped_max,
+            .waiting_max = waiting_max};
   }
 };
 

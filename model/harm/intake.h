@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Intake: what became of the inputs that a processor, a program or their group took from one topic.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace faultline::check {
+
+// All inputs with one id, which is usually a single record.
+struct FollowedInput {
+  uint32_t result_count() const {
+    uint32_t count = 0;
+    for (const auto& [topic, each] : results) count += each;
+    return count;
+  }
+
+  uint64_t digest = 0;  // of the first
+  uint32_t copies = 0;
+  uint32_t open = 0;                          // copies that the reader has not passed yet
+  int64_t acked_ns = -1;                      // of the first
+  std::map<std::string, uint32_t> results{};  // that took effect, by topic
+};
+
+struct Intake {
+  struct Output {
+    uint64_t done = 0;
+    uint64_t repeated = 0;
+  };
+
+  // Returns whether any result has been traced to an input. Otherwise only `inputs`, `waiting` and
+  // the delay are measured, by the reader's commits.
+  bool is_followed() const { return !outputs.empty(); }
+
+  std::string group{};  // empty: the client reads alone
+  std::string topic{};
+  uint64_t inputs = 0;   // each is done, dropped or waiting
+  uint64_t done = 0;     // with a result in any topic
+  uint64_t dropped = 0;  // without one, although the reader has passed it
+  uint64_t waiting = 0;
+  uint64_t repeated = 0;     // of `done`: with several results in one topic
+  uint64_t copied = 0;       // of `repeated`: their results are equal, and count as doubled too
+  int64_t delay_max_ns = 0;  // from the ack of an input to that of its first result
+  std::map<std::string, Output> outputs{};  // by topic
+  std::vector<FollowedInput> each{};        // only for programs
+};
+
+}  // namespace faultline::check

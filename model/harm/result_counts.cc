@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// Counts the inputs that are done, repeated, dropped or still waiting.
+#include <algorithm>
+#include <ranges>
+
+#include "model/harm/results.h"
+
+namespace faultline::check {
+
+namespace {
+
+// How long a run waits without progress. The first is longer than Kafka's default session, and the
+// second than max.poll.interval.ms and metadata.max.age.ms.
+constexpr int64_t kPatienceNs = 60'000'000'000;
+constexpr int64_t kServicePatienceNs = 360'000'000'000;
+
+}  // namespace
+
+class Results::Count {
+ public:
+  Count(const Results& results, const Source& source, const RecordCounts& records)
+      : results_(results), source_(source), records_(records) {}
+
+  Intake run(const std::vector<WantedRecords>& wanted, bool keeps_each) {
+    intake_ = {.group = source_.group, .topic = source_.topic};
+    for (const auto& [id, input] : source_.inputs) add_results(id, input);
+    const Place unread;
+    for (const SeenLog* const log : results_.records_.logs_of(source_.topic)) {
+      const auto place = source_.places.find(log->name.partition);
+      if (place != source_.places.end() || !source_.group.empty())
+        add_inputs(place == source_.places.end() ? unread : place->second, wanted[log->number]);
+    }
+    for (auto& [id, tally] : tallies_) {
+      judge(tally);
+      if (keeps_each && tally.input.copies > 0) intake_.each.push_back(std::move(tally.input));
+    }
+    return std::move(intake_);
+  }
+
+ private:
+  struct Tally {
+    FollowedInput input;
+    uint32_t reads = 0;
+    int64_t done_ns = INT64_MAX;
+    bool has_equal_results = false;  // outside transactions
+  };
+
+  void add_results(uint64_t id, const Input& input) {
+    Tally& tally = tallies_[id];
+    tally.reads = input.reads;
+    const SentRecord* previous = nullptr;
+    for (const auto& [log, index] : input.results) {
+      const SentRecord& record = log->records[index];
+      intake_.outputs.try_emplace(log->name.topic);
+      const uint32_t count = records_.effects_of(record);
+      if (count == 0) continue;
+      tally.input.results[log->name.topic] += count;
+      tally.done_ns = std::min(tally.done_ns, std::max(record.sent_ns, record.acked_ns));
+      tally.has_equal_results |=
+          record.transaction == TransactionEnd::kNone &&
+          (count > 1 || (previous != nullptr && previous->digest == record.digest));
+      previous = &record;
+    }
+  }
+
+  // A reader has passed what it has committed. Without commits, it has passed what comes before an
+  // input with a result, or else what it has read.
+  void add_inputs(const Place& place, const WantedRecords& wanted) {
+    const Steps& steps = source_.has_commits ? place.commits : place.reads;
+    Offset passed = place.committed;
+    if (!source_.has_commits && !source_.is_followed && !steps.empty()) passed = steps.back().first;
+    for (const WantedRecord& record : std::views::reverse(wanted)) {
+      if (place.begin != INT64_MAX && record.offset < place.begin) break;
+      Tally& tally = tallies_[results_.id_of(record.digest)];
+      FollowedInput& input = tally.input;
+      if (!source_.has_commits && !input.results.empty())
+        passed = std::max(passed, record.offset + 1);
+      ++input.copies;
+      input.open += record.offset < passed ? 0 : 1;
+      input.digest = record.digest;
+      input.acked_ns = record.acked_ns;
+      const auto step =
+          std::ranges::upper_bound(steps, record.offset, {}, &Steps::value_type::first);
+      if (!source_.is_followed && step != steps.end()) tally.done_ns = step->second;
+    }
+  }
+
+  void judge(Tally& tally) {
+    FollowedInput& input = tally.input;
+    const uint32_t results = input.result_count();
+    if (input.copies == 0 && results > 0) input.copies = 1;  // it has left the log since
+    const uint32_t done = std::min(input.copies, results);
+    const uint32_t waiting = std::min(input.copies - done, input.open);
+    intake_.inputs += input.copies;
+    intake_.waiting += waiting;
+    if (tally.done_ns != INT64_MAX && input.acked_ns >= 0)
+      intake_.delay_max_ns = std::max(intake_.delay_max_ns, tally.done_ns - input.acked_ns);
+    if (!source_.is_followed) return;
+    intake_.done += done;
+    intake_.dropped += input.copies - done - waiting;
+    // An input that was lost and written again rightly has two results.
+    const uint32_t due = std::max(input.copies, tally.reads);
+    uint32_t repeated = 0;
+    for (const auto& [topic, count] : input.results) {
+      const uint32_t surplus = std::min(input.copies, count - std::min(count, due));
+      intake_.outputs[topic].done += std::min(input.copies, count);
+      intake_.outputs[topic].repeated += surplus;
+      repeated = std::max(repeated, surplus);
+    }
+    intake_.repeated += repeated;
+    intake_.copied += tally.has_equal_results ? repeated : 0;
+  }
+
+  const Results& results_;
+  const Source& source_;
+  const RecordCounts& records_;
+  IndexedMap<uint64_t, Tally> tallies_;  // by id
+  Intake intake_;
+};
+
+std::vector<FollowedInput> Results::own_records(const Worker& worker, const RecordCounts& records) {
+  std::vector<FollowedInput> all;
+  IndexedMap<uint64_t, size_t> places;  // by id
+  for (const auto& [id, sent] : worker.sent) {
+    const auto& [log, index] = sent;
+    const SentRecord& record = log->records[index];
+    const auto [place, is_new] = places.try_emplace(id, all.size());
+    if (is_new) all.push_back({.digest = id, .copies = 1, .acked_ns = record.sent_ns});
+    if (const uint32_t count = records.effects_of(record); count > 0)
+      all[place->second].results[log->name.topic] += count;
+  }
+  return all;
+}
+
+std::map<int32_t, ResultCounts> Results::count(const RecordCounts& records,
+                                               const std::vector<WantedRecords>& wanted) const {
+  std::map<int32_t, ResultCounts> counts;
+  for (const auto& [key, source] : sources_) {
+    const int32_t node = std::ranges::min(source.nodes);
+    const Worker& worker = workers_.at(node);
+    // A program may read its own records back, as its state.
+    if (!source.is_followed && worker.written.contains(source.topic)) continue;
+    counts[node].intakes.push_back(
+        Count(*this, source, records).run(wanted, worker.setup->is_program));
+  }
+  for (const auto& [node, worker] : workers_) {
+    ResultCounts& own = counts[node];
+    own.own_records = own_records(worker, records);
+    if (std::ranges::any_of(own.intakes, &Intake::is_followed)) own.notes = worker.notes;
+    for (const Intake& intake : own.intakes)
+      for (const auto& [topic, output] : intake.outputs) own.notes.erase(topic);
+  }
+  return counts;
+}
+
+bool Results::is_catching_up(int64_t now_ns) {
+  if (first_asked_ns_ < 0) first_asked_ns_ = now_ns;
+  std::vector<std::pair<const Source*, bool>> awaited;  // and whether by a service
+  for (const auto& [key, source] : sources_)
+    for (const int32_t node : source.nodes) {
+      const Worker& worker = workers_.at(node);
+      const bool is_service = worker.setup->is_service && !worker.written.contains(source.topic);
+      if (!worker.setup->is_program || !worker.is_running || (!source.is_followed && !is_service))
+        continue;
+      awaited.emplace_back(&source, is_service);
+      break;
+    }
+  if (awaited.empty()) return false;
+  const RecordCounts records = records_.count(now_ns);
+  const std::vector<WantedRecords> wanted = records_.wanted(records.fates);
+  uint64_t left = 0;
+  int64_t patience_ns = 0;
+  for (const auto& [source, is_service] : awaited) {
+    const Intake intake = Count(*this, *source, records).run(wanted, /*keeps_each=*/true);
+    for (const FollowedInput& input : intake.each) {
+      // The result of a committed input may still wait inside a library.
+      if (input.acked_ns > first_asked_ns_ || input.result_count() >= input.copies ||
+          (!source->is_followed && input.open == 0))
+        continue;
+      left += input.open > 0 ? 2 : 1;
+      patience_ns =
+          std::max(patience_ns, is_service && input.open > 0 ? kServicePatienceNs : kPatienceNs);
+    }
+  }
+  if (left < fewest_left_) progress_ns_ = now_ns;
+  fewest_left_ = std::min(fewest_left_, left);
+  return now_ns - progress_ns_ < patience_ns;
+}
+
+}  // namespace faultline::check

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// Matches results with inputs while a run goes on. result_counts.cc counts them.
+#include "model/harm/results.h"
+
+#include <algorithm>
+
+namespace faultline::check {
+
+namespace {
+
+void add_step(std::vector<std::pair<Offset, int64_t>>& steps, Offset offset, const Moment& moment) {
+  if (steps.empty() || steps.back().first < offset)
+    steps.emplace_back(offset, moment.header.time_ns);
+}
+
+}  // namespace
+
+Results::Worker* Results::worker_of(const Moment& moment) {
+  const ClientSetup* const setup = parties_.setup_of(moment);
+  if (setup == nullptr || (!setup->is_program && !setup->is_processor)) return nullptr;
+  Worker& worker = workers_[moment.header.node];
+  worker.setup = setup;
+  return &worker;
+}
+
+// If a program reads a topic in several groups, only the first counts: its results could belong to
+// any of them.
+Results::Source& Results::source_of(const Moment& moment, Worker& worker,
+                                    const std::string& topic) {
+  Source*& source = worker.sources[topic];
+  if (source != nullptr) return *source;
+  const std::string& group = parties_.reader_of(moment)->group;
+  source = &sources_[{group, group.empty() ? moment.header.node : -1, topic}];
+  source->group = group;
+  source->topic = topic;
+  source->nodes.push_back(moment.header.node);
+  return *source;
+}
+
+Results::Place& Results::place_of(Source& source, int32_t partition) {
+  Place& place = source.places[partition];
+  if (place.log == nullptr) place.log = &records_.log(source.topic, partition);
+  return place;
+}
+
+uint64_t Results::id_of(uint64_t digest) const {
+  const auto found = ids_.find(digest);
+  return found == ids_.end() ? digest : found->second;
+}
+
+void Results::on(const Moment& moment, const history::ClientStarted&) {
+  if (Worker* const worker = worker_of(moment)) worker->is_running = true;
+}
+
+void Results::on(const Moment& moment, const history::ClientStopped&) {
+  if (Worker* const worker = worker_of(moment)) worker->is_running = false;
+}
+
+// --- inputs ---
+
+void Results::on(const Moment& moment, const history::IdsFound& event) {
+  Worker* const worker = worker_of(moment);
+  if (worker == nullptr || !worker->setup->is_program || event.ids.empty()) return;
+  if (event.is_sent)
+    worker->next_ids = event.ids;
+  else
+    ids_[event.digest] = event.ids.front();
+}
+
+void Results::on(const Moment& moment, const history::GroupAssigned& event) {
+  if (Worker* const worker = worker_of(moment))
+    for (const std::string& topic : event.topics) source_of(moment, *worker, topic);
+}
+
+void Results::on(const Moment& moment, const history::PositionReset& event) {
+  Worker* const worker = worker_of(moment);
+  if (worker == nullptr) return;
+  Place& place = place_of(source_of(moment, *worker, event.topic), event.partition);
+  place.begin = std::min(place.begin, event.offset);
+}
+
+void Results::on(const Moment& moment, const history::Polled& event) {
+  Worker* const worker = event.records.empty() ? nullptr : worker_of(moment);
+  if (worker == nullptr) return;
+  Source& source = source_of(moment, *worker, event.topic);
+  Place& place = place_of(source, event.partition);
+  place.begin = std::min(place.begin, event.records.front().offset);
+  add_step(place.reads, event.records.back().offset + 1, moment);
+  for (const history::PolledRecord& record : event.records) {
+    const uint64_t id = id_of(record.digest);
+    if (worker->setup->is_program &&
+        worker->known.try_emplace(id, &source).first->second == nullptr) {
+      worker->read_back.insert(id);
+      worker->notes.insert(event.topic);
+    }
+    if (std::exchange(place.digests[record.offset], record.digest) != record.digest)
+      ++source.inputs[id].reads;
+  }
+}
+
+// --- results ---
+
+void Results::on(const Moment& moment, const history::RecordDerived& event) {
+  Worker* const worker = worker_of(moment);
+  if (worker == nullptr) return;
+  Source& source = source_of(moment, *worker, event.topic);
+  worker->next_source = &source;
+  worker->next_ids = {id_of(place_of(source, event.partition).digests.at(event.offset))};
+}
+
+// One program of a service may read an input, and another send its result, as with an outbox.
+Results::Source* Results::relayed_from(uint64_t id, const std::string& topic) const {
+  for (const auto& [node, worker] : workers_) {
+    const auto known = worker.setup->is_service ? worker.known.find(id) : worker.known.end();
+    if (known != worker.known.end() && known->second != nullptr && known->second->topic != topic)
+      return known->second;
+  }
+  return nullptr;
+}
+
+void Results::on(const Moment& moment, const history::SendInvoked& event) {
+  Worker* const worker = worker_of(moment);
+  if (worker == nullptr) return;
+  const SeenLog* const log = records_.step().log;
+  const RecordRef record{log, log->records.size() - 1};
+  const auto add = [&](Source* source, uint64_t id) {
+    std::vector<RecordRef>& results = source->inputs[id].results;
+    if (results.empty() || results.back() != record) results.push_back(record);
+    source->is_followed = true;
+  };
+  std::vector<uint64_t> ids = std::exchange(worker->next_ids, {});
+  if (!worker->setup->is_program) {
+    if (!ids.empty()) add(worker->next_source, ids.front());
+    return;
+  }
+  worker->written.insert(event.topic);
+  ids.push_back(event.digest);
+  worker->sent.emplace_back(ids.front(), record);
+  for (const uint64_t id : ids) {
+    const auto [known, is_new] = worker->known.try_emplace(id, nullptr);
+    if (is_new) known->second = relayed_from(id, event.topic);
+    if (known->second != nullptr) add(known->second, id);
+    if (worker->read_back.contains(id)) worker->notes.insert(event.topic);
+  }
+}
+
+// --- commits ---
+
+void Results::on(const Moment& moment, const history::CommitSent& event) {
+  if (worker_of(moment) != nullptr) commits_[moment.header.id] = event.offsets;
+}
+
+void Results::on(const Moment& moment, const history::CommitAnswered& event) {
+  const auto sent = commits_.extract(event.commit);
+  if (sent && event.error.empty()) note_committed(moment, event.group, sent.mapped());
+}
+
+void Results::on(const Moment& moment, const history::CommittedFound& event) {
+  note_committed(moment, event.group, event.offsets);
+}
+
+void Results::note_committed(const Moment& moment, const std::string& group,
+                             const std::vector<history::GroupOffset>& offsets) {
+  const Worker* const worker = worker_of(moment);
+  if (worker == nullptr) return;
+  for (const history::GroupOffset& each : offsets) {
+    const auto found = worker->sources.find(each.topic);
+    if (each.offset < 0 || found == worker->sources.end()) continue;
+    Source& source = *found->second;
+    if (!source.group.empty() && source.group != group) continue;
+    source.has_commits = true;
+    Place& place = place_of(source, each.partition);
+    place.committed = each.offset;
+    add_step(place.commits, each.offset, moment);
+  }
+}
+
+}  // namespace faultline::check

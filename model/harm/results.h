@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Results: follows each input of a processor or a program to the records that it caused. A
+// simulated processor names its inputs. A record of a program belongs to each earlier input whose
+// id it contains, or whose value it has.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "broker/history/commits.h"
+#include "broker/history/results.h"
+#include "model/harm/intake.h"
+#include "model/harm/parties.h"
+#include "model/harm/sent_records.h"
+
+namespace faultline::check {
+
+struct ResultCounts {
+  std::vector<Intake> intakes;  // a group's are with its first member
+  // Of a program: the records that it sent, with their copies in the log as their results.
+  std::vector<FollowedInput> own_records;
+  // A program with inputs and results, such as MirrorMaker, may also keep notes in these topics:
+  // it reads its own records there, or copies them there. Equal notes are no duplicates.
+  std::set<std::string> notes;
+};
+
+class Results {
+ public:
+  // Both must outlive this object, and receive each event before it.
+  Results(Parties& parties, SentRecords& records) : parties_(parties), records_(records) {}
+
+  void on(const Moment& moment, const history::ClientStarted&);
+  void on(const Moment& moment, const history::ClientStopped&);
+  void on(const Moment& moment, const history::IdsFound& event);
+  void on(const Moment& moment, const history::RecordDerived& event);
+  void on(const Moment& moment, const history::SendInvoked& event);
+  void on(const Moment& moment, const history::GroupAssigned& event);
+  void on(const Moment& moment, const history::PositionReset& event);
+  void on(const Moment& moment, const history::Polled& event);
+  void on(const Moment& moment, const history::CommitSent& event);
+  void on(const Moment& moment, const history::CommitAnswered& event);
+  void on(const Moment& moment, const history::CommittedFound& event);
+
+  // Returns whether a running program may still finish inputs that existed at the first call.
+  bool is_catching_up(int64_t now_ns);
+  // Returns the counts by node. `wanted`: see SentRecords.
+  std::map<int32_t, ResultCounts> count(const RecordCounts& records,
+                                        const std::vector<WantedRecords>& wanted) const;
+
+ private:
+  using RecordRef = std::pair<const SeenLog*, size_t>;
+  using Steps = std::vector<std::pair<Offset, int64_t>>;  // rising offsets, and their times
+  struct Input {
+    uint32_t reads = 0;  // at different offsets
+    std::vector<RecordRef> results;
+  };
+  struct Place {
+    const SeenLog* log = nullptr;
+    Offset begin = INT64_MAX;  // the lowest position
+    Offset committed = -1;
+    Steps commits;
+    Steps reads;
+    ByOffset<uint64_t> digests;  // as they were last read
+  };
+  // One topic, as a group or a lone client reads it.
+  struct Source {
+    std::string group;
+    std::string topic;
+    std::vector<int32_t> nodes;
+    bool is_followed = false;
+    bool has_commits = false;
+    std::map<int32_t, Place> places;     // by partition
+    IndexedMap<uint64_t, Input> inputs;  // by id
+  };
+  struct Worker {
+    const ClientSetup* setup = nullptr;
+    bool is_running = false;
+    std::map<std::string, Source*> sources;  // by topic
+    // The source of each id that it has read; null if it had sent the id before.
+    IndexedMap<uint64_t, Source*> known;
+    std::vector<uint64_t> next_ids;  // of its next record
+    Source* next_source = nullptr;   // of a simulated processor: where that id is from
+    std::set<std::string> written;   // topics
+    std::set<uint64_t> read_back;    // ids
+    std::set<std::string> notes;
+    std::vector<std::pair<uint64_t, RecordRef>> sent;  // with their ids
+  };
+  class Count;
+
+  // Returns null for clients that have no results.
+  Worker* worker_of(const Moment& moment);
+  Source& source_of(const Moment& moment, Worker& worker, const std::string& topic);
+  Place& place_of(Source& source, int32_t partition);
+  uint64_t id_of(uint64_t digest) const;
+  Source* relayed_from(uint64_t id, const std::string& topic) const;
+  void note_committed(const Moment& moment, const std::string& group,
+                      const std::vector<history::GroupOffset>& offsets);
+  static std::vector<FollowedInput> own_records(const Worker& worker, const RecordCounts& records);
+
+  Parties& parties_;
+  SentRecords& records_;
+  std::map<int32_t, Worker> workers_;  // by node
+  // By group, or by the node of a lone client, and by topic.
+  std::map<std::tuple<std::string, int32_t, std::string>, Source> sources_;
+  IndexedMap<uint64_t, uint64_t> ids_;  // of the inputs that have one, by digest
+  std::map<EventId, std::vector<history::GroupOffset>> commits_;  // without a response
+
+  int64_t first_asked_ns_ = -1;
+  int64_t progress_ns_ = 0;
+  uint64_t fewest_left_ = UINT64_MAX;
+};
+
+}  // namespace faultline::check
