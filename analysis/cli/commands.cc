@@ -448,7 +448,7 @@ void add_import(CLI::App& app, ImportOptions& options) {
 
 void add_review(CLI::App& app, ReviewOptions& options) {
   CLI::App* verb = app.add_subcommand(
-      "review", "Simulate failures of the cluster in your deployment files, and prove repairs");
+      "review", "Simulate failures of the cluster in your deployment files, or of your service");
   verb->add_option("PATH", options.paths,
                    "Files and folders: Strimzi, Bitnami's chart, Compose, StatefulSets, Terraform "
                    "for MSK, properties, Spring, layouts, alert rules; - is the standard input");
@@ -463,6 +463,20 @@ void add_review(CLI::App& app, ReviewOptions& options) {
                    "NAME=VALUE: a label that your alert rules select, added to every series")
       ->expected(1)
       ->take_all();
+  verb->add_option("--input", options.inputs,
+                   "[TOPIC=]FILE: sample inputs for --app, one in each line, with {{id}} in the "
+                   "place of its id")
+      ->expected(1)
+      ->take_all();
+  verb->add_option("--topic", options.topics,
+                   "Create this topic for --app, which does not ask for it by name")
+      ->expected(1)
+      ->take_all();
+  verb->add_option(
+      "--check", options.check,
+      "A command that checks the results of --app when it has caught up; it must exit with 0");
+  verb->add_flag("--exactly-once", options.is_exactly_once,
+                 "Repeated results of --app are a weakness");
   verb->add_option("--accept", options.accepted,
                    "A known weakness that does not fail the review: ID, or ID:TOPIC")
       ->expected(1)
@@ -477,7 +491,13 @@ void add_review(CLI::App& app, ReviewOptions& options) {
   verb->add_option("--jobs", options.jobs,
                    "Number of processes; affects only the running time [all processors]");
   verb->add_flag("--json", options.json, "Print the result as one JSON object");
-  verb->footer("Exit codes: 0 no weakness, 1 a weakness, 2 a cluster cannot be read or simulated.");
+  verb->footer(R"(
+Your own service (see docs/services.md):
+  --app COMMAND               start the service, and count what ten failures do to its inputs
+  --app NAME=COMMAND          a further program at this host name, such as a database
+
+Exit codes: 0 no weakness, 1 a weakness, 2 a cluster cannot be read or simulated, or the service
+does not work even if nothing fails.)");
 }
 
 void add_stream(CLI::App& app, StreamOptions& options) {

@@ -139,6 +139,7 @@ std::string idle_options_text(const CLI::App& app) {
   std::string text;
   for (const std::string option :
        {"--app", "--exit", "--allow-commands", "--brokers", "--clients"}) {
+    if (name == "review" && app.count("--app") > 0) break;  // it refuses what does not apply
     const bool applies = name == "init" ? option == "--brokers" && verb.count("--list") == 0
                                         : std::ranges::count(kWithPrograms, name) > 0 &&
                                               (name != "replay" || option != "--exit") &&

@@ -2,6 +2,7 @@
 // `faultline review`: loads the files, and prints and saves the result.
 #include <algorithm>
 #include <filesystem>
+#include <random>
 
 #include <fmt/format.h>
 
@@ -9,6 +10,7 @@
 #include "analysis/cli/layout_input.h"
 #include "analysis/cli/processors.h"
 #include "analysis/cli/review_options.h"
+#include "analysis/cli/service_options.h"
 #include "analysis/cli/waiting_line.h"
 #include "analysis/review/alarms.h"
 #include "analysis/review/output.h"
@@ -127,17 +129,87 @@ review::Reviews reviews_of(const ReviewOptions& options,
   return reviews;
 }
 
+// Commands are not wrapped, so that they can be pasted.
+std::string lines_text(const review::Lines& lines, size_t indent, const Console& console) {
+  std::string text;
+  for (const auto& [label, line] : lines) {
+    const Style style = label == "WEAK"    ? Style::kRed
+                        : label == "SOUND" ? Style::kGreen
+                                           : Style::kPlain;
+    text += fmt::format("{:{}}{}{}\n", "", indent, console.styled(style, padded(label, 10)),
+                        label == "replay" ? line : wrapped(line, console.columns, indent + 10));
+  }
+  return text;
+}
+
+std::string service_text(const review::ServiceReview& review, const Console& console) {
+  std::string text = lines_text(headline_of(review), 0, console) + "\n";
+  const std::vector<std::vector<std::string>> table = table_of(review);
+  std::vector<size_t> widths(table[0].size());
+  for (const std::vector<std::string>& cells : table)
+    for (size_t i = 0; i < cells.size(); ++i) widths[i] = std::max(widths[i], cells[i].size());
+  for (size_t row = 0; row < table.size(); ++row) {
+    const std::vector<std::string>& cells = table[row];
+    std::string line = fmt::format("{:{}}", cells.front(), widths.front());
+    for (size_t i = 1; i + 1 < cells.size(); ++i)
+      line += fmt::format("  {:>{}}", cells[i], widths[i]);
+    const bool is_weak = row > 0 && review.rows[row - 1].is_weak;
+    text +=
+        console.styled(is_weak ? Style::kRed : Style::kPlain, line + "  " + cells.back()) + "\n";
+  }
+  size_t number = 0;
+  for (const review::ServiceRow& row : review.rows)
+    if (row.is_weak)
+      text += fmt::format(
+          "\n{:<2} {}\n{}", ++number,
+          console.styled(Style::kBold, wrapped(title_of(review, row), console.columns, 3)),
+          lines_text(details_of(review, row), 2, console));
+  review::Lines replays;
+  for (const review::ServiceRow& row : review.rows)
+    if (!row.is_weak) replays.emplace_back("replay", row.replay);
+  return text + "\n" + lines_text(limits_of(review), 0, console) + lines_text(replays, 0, console);
+}
+
+// Writes the scenario of each row, and notes the command that plays it.
+bool add_service(review::Service service, const ReviewOptions& options, const Console& console,
+                 review::Reviews& reviews) {
+  WaitingLine line(console);
+  review::ServiceReview& review = reviews.service =
+      review_service(std::move(service), jobs_or_all(options.jobs), [&](size_t done, size_t total) {
+        line.show([&](int64_t ms) {
+          return total == 0
+                     ? fmt::format("run {} without faults, after {}", done + 1, span_text(ms))
+                     : fmt::format("{} of {} runs simulated in {}", done, total, span_text(ms));
+        });
+      });
+  line.clear();
+  std::error_code ignored;  // saving fails with a message
+  std::string folder = options.out;
+  if (folder.empty()) do {
+      folder = fs::temp_directory_path(ignored) /
+               fmt::format("faultline-review-{:06x}", std::random_device()() >> 8);
+    } while (!fs::create_directory(folder, ignored) && !ignored);
+  fs::create_directories(folder, ignored);
+  const auto replay = [&](const std::string& id, const std::string& scenario) {
+    const std::string path = fmt::format("{}/{}.json", folder, id);
+    return save(path, Content::kScenario, scenario, console)
+               ? fmt::format("faultline run {} --allow-commands", shell_quoted(path))
+               : "";
+  };
+  for (review::ServiceRow& row : review.rows)
+    if ((row.replay = replay(row.id, row.scenario)).empty()) return false;
+  if (review.rows.empty())
+    review.errors.back() += fmt::format("\n  to see its output: {} --app-output -",
+                                        replay("no-failure", review.healthy_scenario));
+  reviews.errors.insert(reviews.errors.end(), review.errors.begin(), review.errors.end());
+  return true;
+}
+
 std::string review_text(const review::Review& review, const ReviewOptions& options,
                         const Console& console) {
   std::string text;
   const auto add = [&](const review::Lines& lines, size_t indent) {
-    for (const auto& [label, line] : lines) {
-      const Style style = label == "WEAK"    ? Style::kRed
-                          : label == "SOUND" ? Style::kGreen
-                                             : Style::kPlain;
-      text += fmt::format("{:{}}{}{}\n", "", indent, console.styled(style, padded(label, 10)),
-                          wrapped(line, console.columns, indent + 10));
-    }
+    text += lines_text(lines, indent, console);
   };
   add(headline_of(review), 0);
   for (const review::Finding& finding : review.findings) {
@@ -165,7 +237,10 @@ void print_reviews(const review::Reviews& reviews, const ReviewOptions& options,
   if (!reviews.skipped.empty())
     console.print(fmt::format("skipped   {}\n",
                               wrapped(check::list_text(reviews.skipped), console.columns, 10)));
-  if (reviews.is_weak() && options.out.empty())
+  if (!reviews.service.rows.empty())
+    console.print((reviews.clusters.empty() ? "" : "\n\n") +
+                  service_text(reviews.service, console));
+  else if (reviews.is_weak() && options.out.empty())
     console.print(
         "next      -o FOLDER writes scenarios that replay this; --page FILE draws each failure\n");
 }
@@ -187,8 +262,12 @@ bool save_scenarios(const review::Reviews& reviews, const std::string& folder,
 }  // namespace
 
 Exit review_verb(const ReviewOptions& options, const Console& console) {
-  if (options.paths.empty() && options.bootstrap.empty())
-    return refuse(console, Exit::kBadUsage, "name files or folders to review, or use --bootstrap")
+  const bool has_clusters = !options.paths.empty() || !options.bootstrap.empty();
+  auto service = service_of(options, console);
+  if (!service) return service.error();
+  if (!has_clusters && service->main.name.empty())
+    return refuse(console, Exit::kBadUsage,
+                  "name files or folders to review, or use --bootstrap or --app")
         .error();
   std::map<std::string, std::string> sets;
   for (const std::string& each : options.sets) {
@@ -206,7 +285,10 @@ Exit review_verb(const ReviewOptions& options, const Console& console) {
                         std::tuple(options.page, Content::kPage, &review::page_of)};
   for (const auto& [path, content, write] : outputs)
     if (!path.empty() && !can_save(path, content, console)) return Exit::kNoInput;
-  review::Reviews reviews = reviews_of(options, sets, labels, console);
+  review::Reviews reviews =
+      has_clusters ? reviews_of(options, sets, labels, console) : review::Reviews{};
+  if (!service->main.name.empty() && !add_service(std::move(*service), options, console, reviews))
+    return Exit::kNoInput;
   for (const std::string& rule : accept(reviews, options.accepted))
     console.complain(fmt::format("faultline: warning: --accept {} matches no weakness\n", rule));
   print_reviews(reviews, options, console);

@@ -22,11 +22,17 @@ struct ReviewOptions {
   std::string junit;
   std::string markdown;
   std::string page;
+  // These describe the service of --app.
+  std::vector<std::string> inputs;  // [TOPIC=]FILE
+  std::vector<std::string> topics;
+  std::string check;
+  bool is_exactly_once = false;
   size_t jobs = 0;
   bool json = false;
 };
 
-// Returns kViolated if a cluster has a weakness, and kUnknown if one cannot be read or simulated.
+// Returns kViolated if a cluster or service has a weakness, and kUnknown if one cannot be read or
+// simulated.
 Exit review_verb(const ReviewOptions& options, const Console& console);
 
 }  // namespace faultline::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // JSON, SARIF, JUnit and Markdown.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "analysis/explain/report/charts.h"
@@ -18,7 +19,7 @@ std::string dumped(const Json& json) {
 }
 Json or_null(const std::string& text) { return text.empty() ? Json() : Json(text); }
 
-std::string whole_text(const Review& review, const Finding& finding) {
+std::string whole_text(const auto& review, const auto& finding) {
   std::string text = title_of(review, finding);
   for (const auto& [label, line] : details_of(review, finding))
     text += fmt::format("\n{}: {}", label, line);
@@ -70,6 +71,60 @@ Json finding_json(const Review& review, const Finding& finding) {
   for (const Value& each : finding.repair.causes)
     if (seen.insert(each.key + each.place()).second) json["causes"].push_back(value_json(each));
   return json;
+}
+
+Json row_json(const ServiceRow& row) {
+  const Outcome& outcome = row.outcome;
+  const auto measured = [](std::optional<uint64_t> count) { return count ? Json(*count) : Json(); };
+  Json json = {{"id", row.id},
+               {"text", row.text},
+               {"where", or_null(row.where)},
+               {"runs", row.runs},
+               {"inputs", outcome.inputs},
+               {"dropped", measured(outcome.dropped)},
+               {"repeated", measured(outcome.repeated)},
+               {"waiting", outcome.waiting},
+               {"diverted", outcome.diverted},
+               {"not_judged", outcome.unjudged},
+               {"read_again", outcome.read_again},
+               {"crashes", outcome.crashes},
+               {"recovers", !outcome.is_stuck},
+               {"longest_delay_ms", outcome.delay_ns / 1'000'000},
+               {"check", nullptr},
+               {"is_weak", row.is_weak},
+               {"replay", row.replay}};
+  for (const CheckEnd& check : outcome.checks)
+    if (json["check"].is_null() || !check.has_passed)
+      json["check"] = {{"passed", check.has_passed},
+                       {"exit", check.exit < 0 ? Json() : Json(check.exit)},
+                       {"output", check.output}};
+  return json;
+}
+
+void add_service(const ServiceReview& review, Json& json) {
+  const Sighting& seen = review.healthy;
+  json["service"] = {{"name", review.service.main.name},
+                     {"reads", seen.fetched},
+                     {"writes", seen.written},
+                     {"groups", seen.groups},
+                     {"session_ms", seen.session_ms > 0 ? Json(seen.session_ms) : Json()},
+                     {"transactions", seen.has_transactions},
+                     {"libraries", seen.libraries},
+                     {"not_measured", or_null(review.unmeasured)}};
+  for (const ServiceRow& row : review.rows) {
+    json["failures"].push_back(row_json(row));
+    if (row.is_weak)
+      json["findings"].push_back({{"number", json["findings"].size() + 1},
+                                  {"id", row.id},
+                                  {"text", title_of(review, row)},
+                                  {"topics", row.outcome.topics},
+                                  {"failure", row.id},
+                                  {"accepted", row.is_accepted}});
+    else if (&row != review.rows.data())
+      json["survives"].push_back(row.id);
+  }
+  for (const std::string& note : assumptions_of(review)) json["assumed"].push_back(note);
+  for (const std::string& note : review.untested) json["untested"].push_back(note);
 }
 
 // Replaces each byte that is no letter, no digit and not in `plain`.
@@ -129,6 +184,8 @@ std::string json_of(const Reviews& reviews) {
       for (const std::string& note : notes)
         json[key].push_back(reviews.clusters.size() == 1 ? note : deployment.name + ": " + note);
   }
+  if (!reviews.service.service.main.name.empty()) json["failures"] = Json::array();
+  if (!reviews.service.rows.empty()) add_service(reviews.service, json);
   return dumped(json);
 }
 
@@ -180,6 +237,12 @@ std::string junit_of(const Reviews& reviews) {
                       finding.repair.causes[0].key),
           finding.is_accepted ? "skipped" : "failure", whole_text(review, finding));
   }
+  for (const ServiceRow& row : reviews.service.rows)
+    add(reviews.service.service.main.name, row.id + ": " + row.text,
+        !row.is_weak      ? ""
+        : row.is_accepted ? "skipped"
+                          : "failure",
+        whole_text(reviews.service, row));
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"faultline review\" "
       "tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\">\n{}</testsuite>\n",
@@ -203,6 +266,20 @@ std::string markdown_of(const Reviews& reviews) {
           details_of(review, finding));
     add("### Scope", limits_of(review));
   }
+  const ServiceReview& service = reviews.service;
+  if (service.rows.empty()) return text;
+  Lines head = headline_of(service);
+  for (auto& [label, line] : head) label.erase(0, label.find_first_not_of(' '));
+  add(fmt::format("## {}: {}", head[0].first, head[0].second), {head.begin() + 1, head.end()});
+  const std::vector<std::vector<std::string>> table = table_of(service);
+  text += fmt::format("\n| {} | replay |\n|{}\n", fmt::join(table[0], " | "),
+                      fmt::join(std::vector<std::string>(table[0].size() + 1, "---|"), ""));
+  for (size_t i = 1; i < table.size(); ++i)
+    text += fmt::format("| {} | {} |\n", fmt::join(table[i], " | "),
+                        in_markdown(service.rows[i - 1].replay));
+  for (const ServiceRow& row : service.rows)
+    if (row.is_weak) add("### " + in_markdown(title_of(service, row)), details_of(service, row));
+  add("### Scope", limits_of(service));
   return text;
 }
 

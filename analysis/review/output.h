@@ -15,6 +15,14 @@ Lines limits_of(const Review& review);  // what survives, was assumed, and was n
 std::vector<std::string> survivors_of(const Review& review);
 std::vector<std::string> files_of(const Review& review);
 
+// These require a review with rows.
+Lines headline_of(const ServiceReview& review);
+std::vector<std::vector<std::string>> table_of(const ServiceReview& review);  // with its titles
+std::string title_of(const ServiceReview& review, const ServiceRow& row);     // of a weakness
+Lines details_of(const ServiceReview& review, const ServiceRow& row);
+std::vector<std::string> assumptions_of(const ServiceReview& review);
+Lines limits_of(const ServiceReview& review);
+
 std::string json_of(const Reviews& reviews);
 std::string sarif_of(const Reviews& reviews);  // version 2.1.0
 std::string junit_of(const Reviews& reviews);

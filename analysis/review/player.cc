@@ -33,13 +33,12 @@ std::string run_trial(const Sample& sample, const Trial& trial) {
                      json_quoted(report::charts_svg({{"", &result.report}})), list);
 }
 
-void take_result(const search::Played& played, Trial& trial) {
-  const std::vector<scenarios::JsonValue> items = scenarios::parse_json(played.report).root.items;
-  if (items.empty()) {
-    trial.error =
-        fmt::format("the simulator ended with {}: {}", played.outcome.crash, played.outcome.detail);
+void take_result(const Result<std::string>& played, Trial& trial) {
+  if (!played) {
+    trial.error = played.error().detail;
     return;
   }
+  const std::vector<scenarios::JsonValue> items = scenarios::parse_json(*played).root.items;
   trial.error = items[0].text;
   trial.chart = items[1].text;
   for (const scenarios::JsonValue& item : std::span(items).subspan(2)) {
@@ -55,6 +54,34 @@ void take_result(const search::Played& played, Trial& trial) {
 
 }  // namespace
 
+std::vector<Result<std::string>> play_each(size_t count, size_t jobs,
+                                           const std::function<std::string(size_t)>& play,
+                                           const std::function<void(size_t)>& progress) {
+  std::vector<Result<std::string>> results(count);
+  if (count == 0) return results;
+  search::Pool pool(
+      [&](uint64_t index) {
+        search::Played played;
+        played.outcome.seed = index;
+        played.report = play(static_cast<size_t>(index));
+        return played;
+      },
+      std::min(jobs, count));
+  for (size_t next = 0; next < count || pool.busy() > 0;) {
+    while (next < count && pool.has_idle()) pool.give(next++);
+    for (search::Played& played : pool.wait(200)) {
+      Result<std::string>& result = results[static_cast<size_t>(played.outcome.seed)];
+      if (played.report.empty())
+        result = fail(ErrorCode::kIo, fmt::format("the simulator ended with {}: {}",
+                                                  played.outcome.crash, played.outcome.detail));
+      else
+        result = std::move(played.report);
+    }
+    progress(next - pool.busy());
+  }
+  return results;
+}
+
 std::vector<Trial> Player::play(const Sample& sample, const std::vector<Failure>& failures) {
   // A scenario lacks the topics that cannot exist, and does not show the order of the others.
   std::string kinds;
@@ -67,23 +94,13 @@ std::vector<Trial> Player::play(const Sample& sample, const std::vector<Failure>
     if (known == played_.end()) waiting.push_back(trials.size());
     trials.push_back(known == played_.end() ? Trial{failure, scenario} : known->second);
   }
-  if (waiting.empty()) return trials;
-  search::Pool pool(
-      [&](uint64_t index) {
-        search::Played played;
-        played.outcome.seed = index;
-        played.report = run_trial(sample, trials[static_cast<size_t>(index)]);
-        return played;
-      },
-      std::min(jobs_, waiting.size()));
-  for (auto next = waiting.begin(); next != waiting.end() || pool.busy() > 0;) {
-    while (next != waiting.end() && pool.has_idle()) pool.give(*next++);
-    for (const search::Played& played : pool.wait(200)) {
-      Trial& trial = trials[static_cast<size_t>(played.outcome.seed)];
-      take_result(played, trial);
-      played_[kinds + trial.scenario] = trial;
-    }
-    progress_(played_.size());
+  const std::vector<Result<std::string>> results = play_each(
+      waiting.size(), jobs_, [&](size_t i) { return run_trial(sample, trials[waiting[i]]); },
+      [&](size_t done) { progress_(played_.size() + done); });
+  for (size_t i = 0; i < waiting.size(); ++i) {
+    Trial& trial = trials[waiting[i]];
+    take_result(results[i], trial);
+    played_[kinds + trial.scenario] = trial;
   }
   return trials;
 }

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "analysis/review/failures.h"
+#include "broker/base/result.h"
 
 namespace faultline::review {
 
@@ -19,6 +20,12 @@ struct Trial {
   std::string chart{};  // SVG
   std::string error{};  // why the run shows nothing
 };
+
+// Returns play(0) to play(count - 1), which run in child processes, or how a child has died.
+// `progress` receives the number of finished runs, several times a second.
+std::vector<Result<std::string>> play_each(size_t count, size_t jobs,
+                                           const std::function<std::string(size_t)>& play,
+                                           const std::function<void(size_t)>& progress);
 
 class Player {
  public:

@@ -159,9 +159,11 @@ std::string Review::name_of(Subject subject) const {
 }
 
 bool Reviews::is_weak() const {
-  return std::ranges::any_of(clusters, [](const Review& each) {
-    return !std::ranges::all_of(each.findings, &Finding::is_accepted);
-  });
+  return std::ranges::any_of(
+             service.rows, [](const ServiceRow& row) { return row.is_weak && !row.is_accepted; }) ||
+         std::ranges::any_of(clusters, [](const Review& each) {
+           return !std::ranges::all_of(each.findings, &Finding::is_accepted);
+         });
 }
 
 void add_review(Deployment deployment, Player& player, Reviews& reviews) {
@@ -187,14 +189,16 @@ std::vector<std::string> accept(Reviews& reviews, const std::vector<std::string>
     std::erase(unused, rule);
     return std::ranges::count(rules, rule) > 0;
   };
+  const auto covers = [&](const std::string& id, const std::set<std::string>& topics) {
+    const auto covered = std::ranges::count_if(
+        topics, [&](const std::string& topic) { return has(id + ":" + topic); });
+    return has(id) || (covered > 0 && covered == std::ssize(topics));
+  };
   for (Review& review : reviews.clusters)
-    for (Finding& finding : review.findings) {
-      const auto covered = std::ranges::count_if(finding.topics, [&](const std::string& topic) {
-        return has(finding.repair.id + ":" + topic);
-      });
-      finding.is_accepted =
-          has(finding.repair.id) || (covered > 0 && covered == std::ssize(finding.topics));
-    }
+    for (Finding& finding : review.findings)
+      finding.is_accepted = covers(finding.repair.id, finding.topics);
+  for (ServiceRow& row : reviews.service.rows)
+    row.is_accepted = row.is_weak && covers(row.id, row.outcome.topics);
   return unused;
 }
 

@@ -5,6 +5,7 @@
 
 #include "analysis/review/player.h"
 #include "analysis/review/repairs.h"
+#include "analysis/review/service/service_review.h"
 
 namespace faultline::review {
 
@@ -59,6 +60,7 @@ struct Reviews {
   }
 
   std::vector<Review> clusters{};
+  ServiceReview service{};  // without rows if there is none
   std::vector<std::string> errors{};
   std::vector<std::string> skipped{};
 };

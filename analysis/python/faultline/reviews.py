@@ -7,7 +7,7 @@
 import json
 import os
 from collections.abc import Iterable
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from typing import Any
 
 from faultline.program import FaultlineError, Settings, call
@@ -24,14 +24,20 @@ class Review:
     assumed: list[str]
     untested: list[str]
     skipped: list[str]
+    failures: list[dict[str, Any]] = field(default_factory=list)  # of a service
 
 
 def review(*paths: str | os.PathLike[str], bootstrap: str | None = None, set: Settings | None = None,
-           accept: Iterable[str] = (), page: str | os.PathLike[str] | None = None) -> Review:
-    """Simulates failures of the clusters in these files and folders. Raises FaultlineError if one cannot be read."""
+           accept: Iterable[str] = (), page: str | os.PathLike[str] | None = None,
+           app: str | None = None, input: str | os.PathLike[str] | None = None, check: str | None = None) -> Review:
+    """Simulates failures of the clusters in these files and folders, or of the service that `app` starts.
+
+    Raises FaultlineError if a cluster cannot be read, or the service does not work.
+    """
     options = [f"--accept={rule}" for rule in ([accept] if isinstance(accept, str) else accept)]
-    options += [f"--{name}={os.fspath(value)}" for name, value in (("bootstrap", bootstrap), ("page", page)) if value]
+    named = {"bootstrap": bootstrap, "page": page, "app": app, "input": input, "check": check}
+    options += [f"--{name}={os.fspath(value)}" for name, value in named.items() if value]
     result = json.loads(call("review", *(os.fspath(path) for path in paths), "--json", *options, sets=set))
     if result["errors"]:
         raise FaultlineError("\n".join(result["errors"]))
-    return Review(**{each.name: result[each.name] for each in fields(Review)})
+    return Review(**{each.name: result[each.name] for each in fields(Review) if each.name in result})

@@ -22,7 +22,7 @@ from typing import Any
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 INSTALLED = ROOT / "build" / "clients" / "frameworks"
-COLUMNS = ("inputs", "done", "dropped", "repeated", "waiting", "crashes", "longest_delay_ms")
+COLUMNS = ("inputs", "dropped", "repeated", "waiting", "crashes", "longest_delay_ms")
 DROPS_AT_KILL = {"faststream-0.6.1": True, "faststream-0.7.8": False}
 # What ./dev defines before it calls a function of cmake/dev.
 DEV = 'for part in cmake/dev/*.sh; do source "$part"; done; say() { echo "$*" >&2; }; die() { say "$@"; exit 1; }; "$@"'

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The scenarios of a service's review: without faults, and with each failure of the fixed list.
+#pragma once
+
+#include "analysis/review/service/service.h"
+
+namespace faultline::review {
+
+// How many inputs simulated producers write in each scenario.
+inline constexpr int64_t kInputs = 162;
+
+struct ServiceFailure {
+  std::string id;    // "refused-writes"
+  std::string text;  // "five writes are refused"
+  // Its scenarios, by what distinguishes them; "" if there is only one.
+  std::vector<std::pair<std::string, std::string>> scenarios{};
+  int64_t end_ns = 0;
+  std::string why_not{};  // it does not apply to this service
+};
+
+// `is_shifted`: the service meets the same inputs at other times.
+std::string healthy_scenario(const Service& service, const Surroundings& around,
+                             bool is_shifted = false);
+// Returns the surroundings that the service has asked for in a run without faults.
+Surroundings adapted(const Service& service, Surroundings around, const Sighting& seen);
+// `limits` become `expect`, so that `faultline run` fails like the review.
+std::vector<ServiceFailure> failures_of(const Service& service, const Surroundings& around,
+                                        const Sighting& healthy,
+                                        const scenarios::Expectation& limits);
+
+}  // namespace faultline::review

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Compares a run of a service with its run without faults. Harm is a difference in the results of
+// an input, so filters, routers and fan-out need no settings.
+#pragma once
+
+#include <optional>
+
+#include "analysis/review/service/sighting.h"
+
+namespace faultline::review {
+
+// What can be told about a service.
+enum class Insight : uint8_t {
+  kResults,      // each input is followed to its results
+  kCommits,      // only how far it has read and committed
+  kOwnRecords,   // it has no inputs; its records are followed into the log
+  kSameRecords,  // likewise, and it sends the same records in each run
+};
+
+struct Outcome {
+  uint64_t inputs = 0;
+  std::optional<uint64_t> dropped{};  // none: not measured
+  std::optional<uint64_t> repeated{};
+  uint64_t waiting = 0;
+  uint64_t diverted = 0;  // with a result in another topic, such as one for dead letters
+  uint64_t unjudged = 0;  // the run without faults does not show what results they should have
+  uint64_t read_again = 0;
+  bool is_stuck = false;  // it never recovers
+  uint64_t crashes = 0;
+  std::string crash{};
+  int64_t delay_ns = 0;
+  std::vector<CheckEnd> checks{};
+  std::set<std::string> topics{};  // of the inputs that were harmed
+};
+
+// Returns whether all inputs have as many results in each topic.
+bool is_uniform(const Sighting& seen);
+// `end_ns`: when the failure ended.
+Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insight, int64_t end_ns);
+
+}  // namespace faultline::review

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// The sentences and the table about a service that all formats share.
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/review/output.h"
+
+namespace faultline::review {
+
+namespace {
+
+std::string names(const std::set<std::string>& all) {
+  return check::list_text({all.begin(), all.end()});
+}
+
+std::string noun_of(const ServiceReview& review) {
+  return review.around.reads ? "inputs" : "records";
+}
+
+std::string habits_text(const ServiceReview& review) {
+  const Sighting& seen = review.healthy;
+  std::vector<std::string> parts;
+  std::set<std::string> inputs;
+  for (const auto& [topic, each] : seen.inputs) inputs.insert(topic);
+  if (!inputs.empty())
+    parts.push_back(
+        fmt::format("reads {} {}", names(inputs),
+                    seen.groups.empty() ? "without a group" : "in group " + names(seen.groups)));
+  if (seen.session_ms > 0)
+    parts.back() += " with a session of " + check::length_text(seen.session_ms * 1'000'000);
+  if (!seen.written.empty())
+    parts.push_back("writes " + names(seen.written) +
+                    (seen.has_transactions ? " in transactions" : ""));
+  if (!seen.libraries.empty()) parts.push_back("uses " + names(seen.libraries));
+  return fmt::format("{} {}", review.service.main.name, fmt::join(parts, "; "));
+}
+
+std::string check_text(const CheckEnd& check) {
+  return check.exit < 0 ? "does not end" : fmt::format("ends with exit code {}", check.exit);
+}
+
+}  // namespace
+
+Lines headline_of(const ServiceReview& review) {
+  const auto weak = std::ranges::count_if(review.rows, &ServiceRow::is_weak);
+  const auto accepted = std::ranges::count_if(review.rows, &ServiceRow::is_accepted);
+  const char* const label = weak > accepted          ? "WEAK"
+                            : !review.errors.empty() ? "UNKNOWN"
+                            : weak > 0               ? "ACCEPTED"
+                                                     : "SOUND";
+  Lines lines{{label, weak == 0 ? fmt::format("no weakness in {} failures", review.rows.size() - 1)
+                                : fmt::format("a weakness in {} of {} failures", weak,
+                                              review.rows.size() - 1)}};
+  if (!review.unmeasured.empty()) lines.emplace_back("  but", "not measured: " + review.unmeasured);
+  lines.emplace_back("  service", habits_text(review));
+  return lines;
+}
+
+std::vector<std::vector<std::string>> table_of(const ServiceReview& review) {
+  const auto any = [&](const auto& has) {
+    return std::ranges::any_of(review.rows, has, &ServiceRow::outcome);
+  };
+  const auto measured = [](std::optional<uint64_t> count) {
+    return count ? std::to_string(*count) : "not measured";
+  };
+  std::vector<std::vector<std::string>> table(review.rows.size() + 1);
+  const auto add = [&](std::string title, const auto& cell) {
+    table[0].push_back(std::move(title));
+    for (size_t i = 0; i < review.rows.size(); ++i)
+      table[i + 1].push_back(fmt::format("{}", cell(review.rows[i], review.rows[i].outcome)));
+  };
+  using Row = const ServiceRow&;
+  add("failure", [](Row row, const Outcome&) { return row.text; });
+  add(noun_of(review), [](Row, const Outcome& each) { return each.inputs; });
+  add("dropped", [&](Row, const Outcome& each) { return measured(each.dropped); });
+  add("repeated", [&](Row, const Outcome& each) { return measured(each.repeated); });
+  add("crashes", [](Row, const Outcome& each) { return each.crashes; });
+  if (review.insight == Insight::kCommits)
+    add("read again", [](Row, const Outcome& each) { return each.read_again; });
+  if (any([](const Outcome& each) { return each.waiting > 0; }))
+    add("waiting", [](Row, const Outcome& each) { return each.waiting; });
+  if (any([](const Outcome& each) { return each.diverted > 0; }))
+    add("diverted", [](Row, const Outcome& each) { return each.diverted; });
+  if (any([](const Outcome& each) { return each.unjudged > 0; }))
+    add("not judged", [](Row, const Outcome& each) { return each.unjudged; });
+  if (!review.service.checks.empty())
+    add("check", [](Row, const Outcome& each) {
+      return std::ranges::all_of(each.checks, &CheckEnd::has_passed) ? "passed" : "failed";
+    });
+  add("delay", [](Row, const Outcome& each) {
+    return each.is_stuck ? "endless" : check::length_text(each.delay_ns);
+  });
+  add("id", [](Row row, const Outcome&) { return row.id; });
+  return table;
+}
+
+std::string title_of(const ServiceReview& review, const ServiceRow& row) {
+  const Outcome& outcome = row.outcome;
+  const auto share = [&](uint64_t count) {
+    return fmt::format("{} of {} {}", count, outcome.inputs, noun_of(review));
+  };
+  std::vector<std::string> harms;
+  if (outcome.dropped > 0) harms.push_back("drops " + share(*outcome.dropped));
+  if (outcome.repeated > 0 && review.forbids_repeats())
+    harms.push_back("repeats " + share(*outcome.repeated));
+  if (outcome.is_stuck)
+    harms.push_back("never recovers" + (outcome.waiting > 0
+                                            ? ", and leaves " + share(outcome.waiting) + " waiting"
+                                            : ""));
+  if (!std::ranges::all_of(outcome.checks, &CheckEnd::has_passed))
+    harms.emplace_back("fails its check");
+  return fmt::format("If {}{}{}, {} {}.", row.text, row.where.empty() ? "" : " ", row.where,
+                     review.service.main.name, fmt::join(harms, " and "));
+}
+
+Lines details_of(const ServiceReview& review, const ServiceRow& row) {
+  Lines lines;
+  if (row.outcome.repeated > 0 && review.forbids_repeats())
+    lines.emplace_back("repeats", review.healthy.has_transactions
+                                      ? "count because the service uses transactions"
+                                      : "count because of --exactly-once");
+  if (row.outcome.crashes > 0) lines.emplace_back("crash", row.outcome.crash);
+  for (const CheckEnd& check : row.outcome.checks)
+    if (!check.has_passed)
+      lines.emplace_back(
+          "check",
+          check_text(check) + (check.output.empty() ? "" : "; last output: " + check.output));
+  lines.emplace_back("replay", row.replay);
+  lines.emplace_back(row.is_accepted ? "accepted" : "accept", "--accept " + row.id);
+  return lines;
+}
+
+std::vector<std::string> assumptions_of(const ServiceReview& review) {
+  std::vector<std::string> all{
+      "three brokers, and topics with three partitions, three replicas and two in sync",
+      "a service that ends is restarted after 1 s"};
+  if (!review.around.fed.empty() && review.service.samples.empty())
+    all.emplace_back("inputs are JSON objects with an id and an amount (--input)");
+  for (const ServiceRow& row : review.rows)
+    if (row.runs > 1)
+      all.push_back(fmt::format("{} shows the worst of {} runs, and each other row one run", row.id,
+                                row.runs));
+  return all;
+}
+
+Lines limits_of(const ServiceReview& review) {
+  return {{"assumed", fmt::format("the rules of Apache Kafka 4.4; {}",
+                                  fmt::join(assumptions_of(review), "; "))},
+          {"untested", fmt::format("{}", fmt::join(review.untested, "; "))}};
+}
+
+}  // namespace faultline::review

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// The form in which a child process returns a sighting.
+#include <nlohmann/json.hpp>
+
+#include "analysis/review/service/sighting.h"
+
+namespace faultline::check {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FollowedInput, digest, copies, open, acked_ns, results)
+}
+
+namespace faultline::review {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(CheckEnd, has_passed, exit, output)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Sighting, error, fingerprint, was_struck, missed, subscribed,
+                                   fetched, written, written_by_others, groups, libraries,
+                                   has_transactions, has_epochs, has_commits, has_weak_acks,
+                                   session_ms, ready_ns, reads_ns, sends_ns, last_ack_ns, end_ns,
+                                   leader, places, inputs, own_records, is_followed, skipped,
+                                   read_again, delay_ns, crashes_ns, crash, has_finished, checks)
+
+std::string encoded(const Sighting& sighting) {
+  return nlohmann::json(sighting).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+Sighting decoded_sighting(const std::string& text) {
+  return nlohmann::json::parse(text).get<Sighting>();
+}
+
+}  // namespace faultline::review
