@@ -188,10 +188,11 @@ class GuestProgram final : public sim::Program {
       switch (stop) {
         case Stop::kCall: {
           thread->call = tracer_->call();
+          const Duration slow = slow_reads(*thread, spun);
           spun = reads_clock(thread->call.number) ? spun + std::max(reading, options_.call_time)
                                                   : Duration{};
           if (spun > kClockReadsFree) reading = slow_down(*thread, reading, spun);
-          const bool goes_on = co_await serve(thread, processor_.local_time() + reading);
+          const bool goes_on = co_await serve(thread, processor_.local_time() + reading + slow);
           if (!goes_on) co_return look_for_end();
           break;
         }
@@ -201,6 +202,15 @@ class GuestProgram final : public sim::Program {
           co_return end(kGivenUp, tracer_->stuck());
       }
     }
+  }
+
+  // Returns the time that slow reads have added to the thread's turn. If each read is a held call,
+  // `spun` counts them.
+  Duration slow_reads(const Thread& thread, Duration spun) const {
+    const ClockPage* const page = tracer_->clocks();
+    if (page != nullptr && page->reads > 0) return {page->slow_ns};
+    const int64_t reads = spun.ns / std::max<int64_t>(options_.call_time.ns, 1);
+    return reads_clock(thread.call.number) && is_slow_read(reads) ? options_.slow_read : Duration{};
   }
 
   // Returns how long these reads take for a thread that has spun on the clock for this long.

@@ -109,6 +109,8 @@ class RunningGuests final : public RunningApplications {
     // long as the Python code between them really does.
     options.call_time =
         client.library == ClientLibrary::kKafkaPython ? microseconds(25) : client.call_time;
+    // The drivers and Kafka's brokers do not measure the processor.
+    if (client.type == ClientType::kApplication) options.slow_read = microseconds(2);
     options.overlay = folders_.overlay();
     options.forwarded_port = kBrokerPort;
     for (const Broker& broker : scenario_.cluster.brokers)

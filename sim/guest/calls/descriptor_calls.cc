@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <filesystem>
 
 #include <fcntl.h>
 #include <sys/eventfd.h>
@@ -73,6 +74,30 @@ int64_t make_signal_file(Caller& caller) {
   if (file == nullptr) return -EINVAL;
   file->set(signals);
   return caller.descriptor();
+}
+
+int64_t make_watch_file(Caller& caller) {
+  const uint64_t flags = caller.call().number == SYS_inotify_init1 ? caller.arg(0) : 0;
+  return add_file(caller, std::make_unique<WatchFile>(), flags);
+}
+
+int64_t add_watch(Caller& caller) {
+  auto* const file = caller.file_as<WatchFile>();
+  if (file == nullptr) return caller.file() == nullptr ? -EBADF : -EINVAL;
+  std::error_code error;
+  const std::string path = std::filesystem::canonical(
+      caller.place_of(caller.memory().text(caller.arg(1)), AT_FDCWD), error);
+  if (error) return -error.value();
+  caller.system.refuse("inotify", "changes of files are never reported: poll for them");
+  return file->add(path);
+}
+
+int64_t remove_watch(Caller& caller) {
+  auto* const file = caller.file_as<WatchFile>();
+  if (file == nullptr) return caller.file() == nullptr ? -EBADF : -EINVAL;
+  if (!file->remove(static_cast<int>(caller.arg(1)))) return -EINVAL;
+  caller.system.changed();
+  return 0;
 }
 
 int64_t make_timer(Caller& caller) {
@@ -237,6 +262,10 @@ constexpr AnsweredCall kDescriptorCalls[] = {
     {SYS_eventfd2, "eventfd2", Held::kAlways, &make_counter},
     {SYS_signalfd, "signalfd", Held::kAlways, &make_signal_file},
     {SYS_signalfd4, "signalfd4", Held::kAlways, &make_signal_file},
+    {SYS_inotify_init, "inotify_init", Held::kAlways, &make_watch_file},
+    {SYS_inotify_init1, "inotify_init1", Held::kAlways, &make_watch_file},
+    {SYS_inotify_add_watch, "inotify_add_watch", Held::kAlways, &add_watch},
+    {SYS_inotify_rm_watch, "inotify_rm_watch", Held::kAlways, &remove_watch},
     {SYS_timerfd_create, "timerfd_create", Held::kAlways, &make_timer},
     {SYS_timerfd_settime, "timerfd_settime", Held::kAlways, &set_timer},
     {SYS_timerfd_gettime, "timerfd_gettime", Held::kAlways, &tell_timer},

@@ -9,6 +9,7 @@ namespace faultline::guest {
 namespace {
 
 constexpr int64_t kReadsMax = 1000;  // after that many reads, other threads get a turn
+constexpr Duration kSlowReadsAheadMax = milliseconds(1);
 
 }  // namespace
 
@@ -19,14 +20,18 @@ void GuestClock::show(ClockPage* page, bool holds_reads) {
   if (page == nullptr) return;
   const Duration ahead = now() - env_.clock.now();
   *page = {.monotonic_ns = monotonic_ns(),
-           .wall_ns = env_.clock.wall_now().ns,
+           .wall_ns = now_ns(CLOCK_REALTIME),
            .price_ns = ahead.ns < kReadsMax * kReadPriceNs ? kReadPriceNs : 0,
-           .reads_left = reads_granted_};
+           .reads_left = reads_granted_,
+           .reads = 0,
+           .slow_price_ns = ahead < kSlowReadsAheadMax ? slow_read_.ns : 0,
+           .slow_ns = 0};
 }
 
 Duration GuestClock::take_back(const ClockPage* page) {
   if (page == nullptr) return {};
   told_ns_ = page->monotonic_ns;
+  if (page->slow_ns > 0) slow_wall_ns_ = page->wall_ns;
   return nanoseconds((reads_granted_ - page->reads_left) * kReadPriceNs);
 }
 
@@ -36,7 +41,10 @@ int64_t GuestClock::monotonic_ns() const {
 
 int64_t GuestClock::now_ns(uint64_t clock) const {
   const bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
-  return is_wall ? env_.clock.wall_now().ns : monotonic_ns();
+  if (!is_wall) return monotonic_ns();
+  // Slow reads must not make the clock go back afterwards, but a fault may set it back.
+  const int64_t wall = env_.clock.wall_now().ns;
+  return slow_wall_ns_ - wall < 2 * kSlowReadsAheadMax.ns ? std::max(wall, slow_wall_ns_) : wall;
 }
 
 Instant GuestClock::after(int64_t ns) const {

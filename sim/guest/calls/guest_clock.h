@@ -15,13 +15,13 @@ class GuestClock {
  public:
   static constexpr int64_t kReadPriceNs = 50;
 
-  explicit GuestClock(Env& env) : env_(env) {}
+  GuestClock(Env& env, Duration slow_read) : env_(env), slow_read_(slow_read) {}
 
   // Writes the time to the page, before a thread runs.
   // `holds_reads`: each read is a system call.
   void show(ClockPage* page, bool holds_reads);
   // Reads the time back from the page, after the thread has run. Returns how long it spent reading
-  // clocks.
+  // clocks, without ClockPage::slow_ns.
   Duration take_back(const ClockPage* page);
 
   int64_t monotonic_ns() const;          // never less than what the guest has already read
@@ -40,8 +40,10 @@ class GuestClock {
   static constexpr Duration kBooted = seconds(1000);
 
   Env& env_;
+  const Duration slow_read_;
   int64_t reads_granted_ = 0;
   int64_t told_ns_ = kBooted.ns;
+  int64_t slow_wall_ns_ = 0;  // what the guest read last in a turn with slow reads
 };
 
 }  // namespace faultline::guest

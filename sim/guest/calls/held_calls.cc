@@ -16,8 +16,6 @@ constexpr std::string_view kOfRealMachine = "it could change the real machine";
 constexpr AnsweredCall kMissingCalls[] = {
     {SYS_rseq, "rseq", Held::kRefused},
     {SYS_io_uring_setup, "io_uring_setup", Held::kRefused},
-    {SYS_inotify_init, "inotify_init", Held::kRefused},
-    {SYS_inotify_init1, "inotify_init1", Held::kRefused},
     {SYS_pidfd_open, "pidfd_open", Held::kRefused},
     {SYS_pidfd_send_signal, "pidfd_send_signal", Held::kRefused},
     {SYS_pidfd_getfd, "pidfd_getfd", Held::kRefused},

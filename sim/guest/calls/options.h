@@ -55,6 +55,7 @@ struct Options {
   std::string reported_from;       // events name files below this directory relative to it
   WallTime real_begin{INT64_MAX};  // files changed since then have simulated times
   Duration call_time = microseconds(1);  // duration of a held call
+  Duration slow_read{};                  // added to some reads of the clock: see is_slow_read()
   GuestDisk* disk = nullptr;             // must outlive the guest; null: the kernel syncs files
   bool reports_effects = false;          // on files, to the observer
   std::string calls_file;                // lists each held call, for debugging; empty: none

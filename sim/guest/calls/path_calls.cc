@@ -122,29 +122,64 @@ void report_lasting_write(const Caller& caller, const std::string& path, int64_t
                          "they outlive the run; the first was " + path.substr(path.rfind('/') + 1));
 }
 
-int64_t open_file(Caller& caller) {
+// Returns null if open() with these flags would not open a named pipe.
+std::shared_ptr<PipeDirection> named_pipe_at(const Caller& caller, const std::string& path,
+                                             const PathArgument& argument, uint64_t flags) {
+  if ((flags & (O_PATH | O_DIRECTORY)) != 0 || (flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL))
+    return nullptr;
+  // Here, the simulator would find its own descriptors.
+  if (path == "/dev/stdin" || path.starts_with("/dev/fd/") || path.starts_with("/proc/"))
+    return nullptr;
+  return caller.system.named_pipes.find(caller.place_of(path, argument.folder(caller)),
+                                        argument.use.follows_link);
+}
+
+// Waits for the other end, as fifo(7) describes.
+Task<int64_t> open_pipe(Caller& caller, std::shared_ptr<PipeDirection> pipe, uint64_t flags) {
+  System& system = caller.system;
+  const uint64_t access = flags & O_ACCMODE;
+  const bool is_nonblocking = (flags & O_NONBLOCK) != 0;
+  if (access == O_WRONLY && is_nonblocking && !pipe->is_heard()) co_return -ENXIO;
+  auto end = std::make_unique<PipeFile>(access != O_WRONLY ? pipe : nullptr,
+                                        access != O_RDONLY ? pipe : nullptr, /*is_socket=*/false);
+  end->is_nonblocking = is_nonblocking;
+  system.changed();
+  while (!is_nonblocking && !end->has_met_peer()) {
+    const bool goes_on = co_await system.wait_for_change(&caller.thread, Instant::far_future());
+    if (goes_on || (end->has_met_peer() && !caller.process().end_status)) continue;
+    end.reset();
+    system.changed();
+    co_return kInterrupted;
+  }
+  co_return caller.process().descriptors.add(system.files.add(std::move(end)),
+                                             (flags & O_CLOEXEC) != 0);
+}
+
+Task<int64_t> open_file(Caller& caller) {
   PathArgument argument = caller.call().number == SYS_openat ? in_folder(1) : plain(0);
   const uint64_t flags = caller.call().number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
                                                            : caller.arg(argument.number + 1);
   const std::string path = path_at(caller, argument.number);
   if (std::unique_ptr<File> file = open_machine_file(path, caller.system)) {
     const FileNumber made = caller.system.files.add(std::move(file));
-    return caller.process().descriptors.add(made, (flags & O_CLOEXEC) != 0);
+    co_return caller.process().descriptors.add(made, (flags & O_CLOEXEC) != 0);
   }
-  if (is_of_real_machine(path)) return -ENOENT;
+  if (is_of_real_machine(path)) co_return -ENOENT;
   if ((flags & (O_ACCMODE | O_TRUNC | O_DIRECTORY)) == O_RDONLY)
     caller.system.read_files.note(path, caller.place_of(path, argument.folder(caller)));
   if ((flags & O_CREAT) != 0) argument.use = kCreates;
   argument.use.follows_link =
       (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
+  if (auto pipe = named_pipe_at(caller, path, argument, flags))
+    co_return co_await open_pipe(caller, std::move(pipe), flags);
   RealCall call(caller);
   call.translate(argument);
-  if ((flags & O_ACCMODE) == O_RDONLY) return call.pass();
+  if ((flags & O_ACCMODE) == O_RDONLY) co_return call.pass();
   const int64_t opened = call.perform();
-  if (opened < 0) return opened;
+  if (opened < 0) co_return opened;
   report_lasting_write(caller, path, opened);
   caller.system.file_times.note_opened(caller.place_of(opened), caller.system.env.clock.wall_now());
-  return opened;
+  co_return opened;
 }
 
 template <PathArgument kPath, size_t kStatus, class Status = struct stat>
@@ -212,9 +247,9 @@ int64_t follow_link(Caller& caller) {
 }
 
 constexpr AnsweredCall kPathCalls[] = {
-    {SYS_open, "open", Held::kAlways, &open_file},
-    {SYS_openat, "openat", Held::kAlways, &open_file},
-    {SYS_creat, "creat", Held::kAlways, &open_file},
+    {SYS_open, "open", Held::kAlways, nullptr, &open_file},
+    {SYS_openat, "openat", Held::kAlways, nullptr, &open_file},
+    {SYS_creat, "creat", Held::kAlways, nullptr, &open_file},
     {SYS_stat, "stat", Held::kAlways, &tell_kernels_status<plain(0), 1>},
     {SYS_lstat, "lstat", Held::kAlways, &tell_kernels_status<plain(0, kOfLink), 1>},
     {SYS_newfstatat, "newfstatat", Held::kAlways, &tell_file_status},

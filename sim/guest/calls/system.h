@@ -17,6 +17,7 @@
 #include "sim/guest/calls/file_times.h"
 #include "sim/guest/calls/futexes.h"
 #include "sim/guest/calls/guest_clock.h"
+#include "sim/guest/calls/named_pipes.h"
 #include "sim/guest/calls/options.h"
 #include "sim/guest/calls/paths.h"
 #include "sim/guest/calls/printer.h"
@@ -60,6 +61,7 @@ class System {
   ReadFiles read_files;
   FileTimes file_times;
   OpenFiles files;
+  NamedPipes named_pipes;
   Futexes futexes;
   Processes processes;
   std::function<void(Thread&)> on_thread;           // starts the fiber of a new thread

@@ -12,32 +12,48 @@ namespace {
 
 constexpr size_t kPipeBytes = 64 << 10;
 
-// Leaves one end of a direction. Deletes the direction if the other end has left too.
-void leave(PipeDirection*& way, bool PipeDirection::* end) {
-  PipeDirection* const left = std::exchange(way, nullptr);
+void leave(std::shared_ptr<PipeDirection>& way, PipeDirection::Ends PipeDirection::* ends) {
+  const std::shared_ptr<PipeDirection> left = std::exchange(way, nullptr);
   if (left == nullptr) return;
-  left->*end = false;
+  --(*left.*ends).open;
   ++left->changes;
-  if (!left->has_reader && !left->has_writer) delete left;
+}
+
+void join(PipeDirection::Ends& ends) {
+  ++ends.open;
+  ++ends.ever;
 }
 
 }  // namespace
 
+PipeFile::PipeFile(std::shared_ptr<PipeDirection> in, std::shared_ptr<PipeDirection> out,
+                   bool is_socket)
+    : in_(std::move(in)), out_(std::move(out)), is_socket_(is_socket) {
+  if (in_ != nullptr) join(in_->readers);
+  if (out_ != nullptr) join(out_->writers);
+  const PipeDirection::Ends& peers = in_ != nullptr ? in_->writers : out_->readers;
+  peers_missed_ = peers.ever - static_cast<uint64_t>(peers.open);
+}
+
 std::array<std::unique_ptr<PipeFile>, 2> PipeFile::make_pipe() {
-  auto* const way = new PipeDirection;
-  return {std::unique_ptr<PipeFile>(new PipeFile(way, nullptr, false)),
-          std::unique_ptr<PipeFile>(new PipeFile(nullptr, way, false))};
+  const auto way = std::make_shared<PipeDirection>();
+  return {std::make_unique<PipeFile>(way, nullptr, false),
+          std::make_unique<PipeFile>(nullptr, way, false)};
 }
 
 std::array<std::unique_ptr<PipeFile>, 2> PipeFile::make_pair() {
-  auto* const there = new PipeDirection;
-  auto* const back = new PipeDirection;
-  return {std::unique_ptr<PipeFile>(new PipeFile(there, back, true)),
-          std::unique_ptr<PipeFile>(new PipeFile(back, there, true))};
+  const auto there = std::make_shared<PipeDirection>();
+  const auto back = std::make_shared<PipeDirection>();
+  return {std::make_unique<PipeFile>(there, back, true),
+          std::make_unique<PipeFile>(back, there, true)};
+}
+
+bool PipeFile::has_met_peer() const {
+  return (in_ != nullptr ? in_->writers : out_->readers).ever > peers_missed_;
 }
 
 uint32_t PipeFile::events() const {
-  const bool is_at_end = in_ != nullptr && in_->is_at_end();
+  const bool is_at_end = in_ != nullptr && in_->is_at_end() && has_met_peer();
   const bool is_heard = out_ != nullptr && out_->is_heard();
   uint32_t events = 0;
   if (is_at_end || (in_ != nullptr && !in_->bytes.empty())) events |= EPOLLIN;
@@ -78,10 +94,10 @@ void PipeFile::shutdown_read() {
   ++in_->changes;
 }
 
-void PipeFile::shutdown_write() { leave(out_, &PipeDirection::has_writer); }
+void PipeFile::shutdown_write() { leave(out_, &PipeDirection::writers); }
 
 void PipeFile::close() {
-  leave(in_, &PipeDirection::has_reader);
+  leave(in_, &PipeDirection::readers);
   shutdown_write();
 }
 

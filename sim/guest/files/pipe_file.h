@@ -10,16 +10,20 @@
 
 namespace faultline::guest {
 
-// One direction of a pipe. Both ends own it, and the last one to leave deletes it.
+// One direction of a pipe. Only a named pipe can have several ends of one kind.
 struct PipeDirection {
   ByteBox bytes;
-  bool has_writer = true;
-  bool has_reader = true;
+  struct Ends {
+    int open = 0;
+    uint64_t ever = 0;  // including those that are closed
+  };
+  Ends readers;
+  Ends writers;
   bool is_shut = false;  // the reader has shut the pipe down
   uint64_t changes = 0;
 
-  bool is_at_end() const { return !has_writer || is_shut; }  // after the buffered bytes
-  bool is_heard() const { return has_reader && !is_shut; }
+  bool is_at_end() const { return writers.open == 0 || is_shut; }  // after the buffered bytes
+  bool is_heard() const { return readers.open > 0 && !is_shut; }
 };
 
 class PipeFile final : public File {
@@ -28,6 +32,8 @@ class PipeFile final : public File {
   // written at both.
   static std::array<std::unique_ptr<PipeFile>, 2> make_pipe();
   static std::array<std::unique_ptr<PipeFile>, 2> make_pair();
+  // Opens an end that reads from `in` and writes to `out`. Either may be null.
+  PipeFile(std::shared_ptr<PipeDirection> in, std::shared_ptr<PipeDirection> out, bool is_socket);
   ~PipeFile() override { close(); }
 
   uint32_t events() const override;
@@ -39,13 +45,14 @@ class PipeFile final : public File {
   void shutdown_write() override;
   void close() override;
 
- private:
-  PipeFile(PipeDirection* in, PipeDirection* out, bool is_socket)
-      : in_(in), out_(out), is_socket_(is_socket) {}
+  // Returns whether the other end has been open at any time since this one was opened.
+  bool has_met_peer() const;
 
-  PipeDirection* in_;
-  PipeDirection* out_;
+ private:
+  std::shared_ptr<PipeDirection> in_;
+  std::shared_ptr<PipeDirection> out_;
   const bool is_socket_;
+  uint64_t peers_missed_ = 0;  // other ends that were closed before this one was opened
 };
 
 }  // namespace faultline::guest

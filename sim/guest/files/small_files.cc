@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include <sys/epoll.h>
+#include <sys/inotify.h>
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 
@@ -100,6 +101,32 @@ Task<void> TimerFile::tick(uint64_t setting) {
     on_change_();
     if (every_.ns == 0) co_return;
   }
+}
+
+uint32_t WatchFile::events() const { return unread_.empty() ? 0U : EPOLLIN; }
+
+int64_t WatchFile::read(size_t size_max, std::string& to, bool keep) {
+  if (unread_.empty()) return -EAGAIN;
+  if (size_max < sizeof(inotify_event)) return -EINVAL;
+  to = unread_.take(size_max - size_max % sizeof(inotify_event), keep);
+  return static_cast<int64_t>(to.size());
+}
+
+int WatchFile::add(const std::string& path) {
+  int& watch = watches_[path];
+  if (watch == 0) watch = ++last_watch_;
+  return watch;
+}
+
+bool WatchFile::remove(int watch) {
+  if (std::erase_if(watches_, [&](const auto& each) { return each.second == watch; }) == 0)
+    return false;
+  inotify_event event{};
+  event.wd = watch;
+  event.mask = IN_IGNORED;
+  unread_.append({reinterpret_cast<const char*>(&event), sizeof event});
+  ++changes_;
+  return true;
 }
 
 uint32_t ChanceFile::events() const { return EPOLLIN; }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Simple files: counters that threads use to wake each other (eventfd), timers (timerfd), signals
-// (signalfd), random bytes (/dev/urandom), texts that replace files of the machine, and datagram
-// sockets that never get a reply.
+// (signalfd), watches (inotify), random bytes (/dev/urandom), texts that replace files of the
+// machine, and datagram sockets that never get a reply.
 #pragma once
 
 #include <deque>
@@ -10,6 +10,7 @@
 
 #include "broker/env/clock.h"
 #include "broker/env/scope.h"
+#include "sim/guest/files/byte_box.h"
 #include "sim/guest/files/file.h"
 
 namespace faultline::guest {
@@ -75,6 +76,27 @@ class SignalFile final : public File {
   uint64_t signals_;
   uint64_t changes_ = 0;
   std::deque<int> pending_;
+};
+
+// An inotify instance. It reports no change of any file, only that a watch was removed: programs
+// use that event to wake the thread that reads.
+class WatchFile final : public File {
+ public:
+  uint32_t events() const override;
+  uint64_t changes() const override { return changes_; }
+  mode_t type() const override { return 0; }
+  int64_t read(size_t size_max, std::string& to, bool keep) override;
+
+  // Returns the number of the watch, which is the same for the same `path`.
+  int add(const std::string& path);
+  // Returns false if there is no such watch.
+  bool remove(int watch);
+
+ private:
+  std::map<std::string, int> watches_;
+  int last_watch_ = 0;
+  uint64_t changes_ = 0;
+  ByteBox unread_;
 };
 
 class ChanceFile final : public File {

@@ -36,8 +36,11 @@ PART_OF_IT bool take_read() {
   volatile ClockPage* page = clock_page();
   if (page->reads_left <= 0) return false;
   page->reads_left = page->reads_left - 1;
-  page->monotonic_ns = page->monotonic_ns + page->price_ns;
-  page->wall_ns = page->wall_ns + page->price_ns;
+  const int64_t slow_ns = is_slow_read(page->reads) ? page->slow_price_ns : 0;
+  page->reads = page->reads + 1;
+  page->slow_ns = page->slow_ns + slow_ns;
+  page->monotonic_ns = page->monotonic_ns + page->price_ns + slow_ns;
+  page->wall_ns = page->wall_ns + page->price_ns + slow_ns;
   return true;
 }
 

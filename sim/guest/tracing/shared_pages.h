@@ -20,7 +20,19 @@ struct ClockPage {
   int64_t wall_ns;
   int64_t price_ns;
   int64_t reads_left;
+  int64_t reads;          // since the thread's last turn
+  int64_t slow_price_ns;  // what a slow read takes in addition
+  int64_t slow_ns;        // the sum of these additions
 };
+
+// Programs measure the processor by doubling the length of a loop until it takes more than a
+// microsecond. Computing takes no simulated time, so some reads must. Two slow reads are adjacent,
+// so that one of them ends a measurement. `reads` is the number of earlier reads in a row.
+inline constexpr int64_t kReadsPerRound = 16;
+inline constexpr int64_t kFastReadsPerRound = 14;
+[[gnu::always_inline]] constexpr bool is_slow_read(int64_t reads) {
+  return reads % kReadsPerRound >= kFastReadsPerRound;
+}
 
 // Where glibc keeps the number of a thread, counted from the thread's FS register (struct pthread).
 inline constexpr uint64_t kThreadNumberOffset = 0x2d0;

@@ -10,7 +10,9 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/inotify.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -194,7 +196,75 @@ void killed_threads() {
   }
 }
 
-constexpr Case kCases[] = {{"children", &children},
+void named_pipes() {
+  std::string folder = "/tmp/guest-pipes-XXXXXX";
+  const std::string path = std::string(mkdtemp(folder.data())) + "/pipe";
+  const auto open_as = [&](int flags) { return open(path.c_str(), flags, 0600); };
+  const auto events = [](int file) {
+    pollfd polled{file, POLLIN, 0};
+    poll(&polled, 1, 0);
+    return polled.revents & (POLLHUP | POLLERR);
+  };
+  say("made", mkfifo(path.c_str(), 0600));
+  say("exists", open_as(O_WRONLY | O_CREAT | O_EXCL) < 0 && errno == EEXIST);
+  say("no reader", open_as(O_WRONLY | O_NONBLOCK) < 0 && errno == ENXIO);
+  const int early = open_as(O_RDONLY | O_NONBLOCK);
+  say("before a writer", events(early));
+  const std::array<int, 2> writers{open_as(O_WRONLY), open_as(O_WRONLY | O_CREAT | O_TRUNC)};
+  for (const int writer : writers) {
+    say("written", write(writer, "lost", 4));
+    close(writer);
+    say("after a writer", events(early));
+  }
+  close(early);
+  for (const int first : {O_RDONLY, O_WRONLY}) {
+    const auto use = [&](int access) {
+      const int end = open_as(access);
+      if (access == O_RDONLY) say("read", static_cast<int64_t>(read_all(end).size()));
+      if (access == O_WRONLY) (void)!write(end, "hello", 5);
+      close(end);
+    };
+    std::thread waiting(use, first);
+    usleep(20'000);
+    use(first == O_RDONLY ? O_WRONLY : O_RDONLY);
+    waiting.join();
+  }
+  struct sigaction action{};
+  action.sa_handler = [](int) {};
+  sigaction(SIGALRM, &action, nullptr);
+  ualarm(50'000, 0);
+  say("interrupted", open_as(O_RDONLY) < 0 && errno == EINTR);
+  say("no reader is left", open_as(O_WRONLY | O_NONBLOCK) < 0 && errno == ENXIO);
+  const int both = open_as(O_RDWR);
+  say("to itself", write(both, "old", 3));
+  unlink(path.c_str());
+  mkfifo(path.c_str(), 0600);
+  say("another pipe", open_as(O_WRONLY | O_NONBLOCK) < 0 && errno == ENXIO);
+  unlink(path.c_str());
+  rmdir(folder.c_str());
+}
+
+void watches() {
+  const int file = inotify_init1(IN_NONBLOCK);
+  const int watch = inotify_add_watch(file, "/usr", IN_DELETE_SELF);
+  say("watch", watch);
+  say("the same", inotify_add_watch(file, "/usr/bin/..", IN_DELETE_SELF));
+  say("another", inotify_add_watch(file, "/usr/bin", IN_DELETE_SELF));
+  say("missing", inotify_add_watch(file, "/there/is/none", IN_MODIFY) < 0 && errno == ENOENT);
+  inotify_event event{};
+  say("silent", read(file, &event, sizeof event) < 0 && errno == EAGAIN);
+  fcntl(file, F_SETFL, 0);
+  std::thread reading([file, to = &event] { (void)!read(file, to, sizeof *to); });
+  usleep(20'000);
+  say("removed", inotify_rm_watch(file, watch));
+  reading.join();
+  say("woken", event.wd == watch && event.mask == IN_IGNORED);
+  say("not twice", inotify_rm_watch(file, watch) < 0 && errno == EINVAL);
+}
+
+constexpr Case kCases[] = {{"named_pipes", &named_pipes},
+                           {"watches", &watches},
+                           {"children", &children},
                            {"programs", &programs},
                            {"signal_files", &signal_files},
                            {"interrupts", &interrupts},
