@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/cli/console.h"
+#include "analysis/cli/long_run.h"
 #include "analysis/cli/needs_native.h"
 #include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/run/applications.h"
@@ -28,8 +29,10 @@ using scenarios::ClientType;
 const scenarios::ApplicationHost* host_here(bool may_run_commands) {
 #if defined(__linux__) && defined(__x86_64__)
   using Commands = scenarios::GuestHost::Commands;
-  static const scenarios::GuestHost all(Commands::kAllowed, &real::find_guest_software);
-  static const scenarios::GuestHost releases(Commands::kRefused, &real::find_guest_software);
+  static const scenarios::GuestHost all(Commands::kAllowed, &real::find_guest_software,
+                                        &LongRun::is_interrupted);
+  static const scenarios::GuestHost releases(Commands::kRefused, &real::find_guest_software,
+                                             &LongRun::is_interrupted);
   return may_run_commands ? &all : &releases;
 #else
   (void)may_run_commands;

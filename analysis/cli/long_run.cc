@@ -12,6 +12,10 @@ namespace faultline::cli {
 
 namespace {
 
+// Other commands finish their current run after Ctrl-C, and may start another to save a result.
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables)
+int long_runs = 0;
+
 // Returns the number behind `key` in a file of the kernel, or 0.
 double kernel_number(const std::string& path, std::string_view key) {
   const std::string text = read_file(path).value_or("");
@@ -49,6 +53,12 @@ void warn_of_memory(const scenarios::Scenario& scenario, size_t runs, bool keeps
       needed / kGiB, available / kGiB, runs > 1 ? "--jobs, " : "", size.records, size.replicas,
       keeps_events ? "; --out keeps every event" : ""));
 }
+
+LongRun::LongRun(const Console& console) : line_(console) { ++long_runs; }
+
+LongRun::~LongRun() { --long_runs; }
+
+bool LongRun::is_interrupted() { return long_runs > 0 && InterruptGuard::was_interrupted(); }
 
 bool LongRun::goes_on(const scenarios::RunProgress& progress) {
   line_.show([&](int64_t elapsed_ms) {

@@ -15,7 +15,12 @@ void warn_of_memory(const scenarios::Scenario& scenario, size_t runs, bool keeps
 
 class LongRun {
  public:
-  explicit LongRun(const Console& console) : line_(console) {}
+  explicit LongRun(const Console& console);
+  ~LongRun();
+
+  // Returns true after Ctrl-C, while a LongRun exists. Real programs poll it, because they can
+  // compute for a long time without an event.
+  static bool is_interrupted();
 
   // For RunOptions::goes_on. Returns false after Ctrl-C.
   bool goes_on(const scenarios::RunProgress& progress);

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include <fcntl.h>
 #include <signal.h>
@@ -18,6 +19,7 @@
 #include "sim/guest/calls/life.h"
 #include "sim/guest/calls/signals.h"
 #include "sim/guest/files/small_files.h"
+#include "sim/guest/spin_watch.h"
 #include "sim/guest/thread_pauses.h"
 
 namespace faultline::guest {
@@ -47,12 +49,6 @@ constexpr int64_t kClockSlowdownMax = 200;
 constexpr int kVainLooksMin = 500;
 constexpr int kVainLooksShare = 10;
 constexpr Duration kLooksCounted = seconds(1);
-
-bool looks_for_events(int64_t call) {
-  constexpr int64_t kLooks[] = {SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2, SYS_poll,
-                                SYS_ppoll,      SYS_select,      SYS_pselect6,     SYS_sched_yield};
-  return std::ranges::find(kLooks, call) != std::end(kLooks);
-}
 
 bool reads_clock(int64_t call) { return call == SYS_clock_gettime || call == SYS_gettimeofday; }
 
@@ -127,7 +123,17 @@ class GuestProgram final : public sim::Program {
     }
   }
 
-  void request_stop() override { send(SIGTERM); }
+  // A shell would die of the signal without passing it on, so its children get it instead.
+  void request_stop() override {
+    if (!system_ || end_) return;
+    const Process& main = system_->processes.main();
+    stopping_.clear();
+    if (options_.is_shell && !main.has_executed && has_default_action(main, SIGTERM))
+      for (const auto& each : system_->processes.all())
+        if (each->parent == main.id && send_signal(*each, nullptr, SIGTERM))
+          stopping_.push_back(each.get());
+    if (stopping_.empty()) send(SIGTERM);
+  }
   void pause_thread(const sim::ThreadPause& pause) override { pauses_.add(pause); }
   void send(int signal) {
     if (system_ && !end_) send_signal(system_->processes.main(), nullptr, signal);
@@ -177,13 +183,19 @@ class GuestProgram final : public sim::Program {
     ended_.notify_all();
   }
 
+  void give_up(const std::string& reason) {
+    if (options_.on_stuck) options_.on_stuck(reason);
+    end(kGivenUp, reason);
+  }
+
   Task<void> live(Thread* thread) {
     Duration spun;  // how long the thread has only read clocks, without the slowdown
     while (!end_ && !thread->process.end_status && !is_halted()) {
+      if (const std::string why = spins_.why_stuck(); !why.empty()) co_return give_up(why);
       if (!std::exchange(thread->keeps_turn, false))
         system_->clock.show(tracer_->clocks(),
                             /*holds_reads=*/pauses_.is_waiting() && spun <= kClockReadsFree);
-      const Stop stop = tracer_->run(thread->real);
+      const Stop stop = tracer_->run(thread->real, options_.is_interrupted);
       Duration reading = system_->clock.take_back(tracer_->clocks());
       switch (stop) {
         case Stop::kCall: {
@@ -198,8 +210,9 @@ class GuestProgram final : public sim::Program {
         }
         case Stop::kEnd: end_process(*system_, *thread); co_return look_for_end();
         case Stop::kStuck:
-          if (options_.on_stuck) options_.on_stuck(tracer_->stuck());
-          co_return end(kGivenUp, tracer_->stuck());
+          if (options_.is_interrupted && options_.is_interrupted())
+            co_return processor_.kernel().stop("interrupted");
+          co_return give_up(tracer_->stuck());
       }
     }
   }
@@ -220,9 +233,13 @@ class GuestProgram final : public sim::Program {
     return {reading.ns * std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax)};
   }
 
-  // Checks whether the first process has ended, which ends the guest, as in a container.
+  // Checks whether the first process has ended, which ends the guest, as in a container. It also
+  // ends with the last of the processes that got SIGTERM in place of a shell.
   void look_for_end() {
-    const std::optional<int> status = system_->processes.main().end_status;
+    std::optional<int> status = system_->processes.main().end_status;
+    const auto has_ended = [](const Process* each) { return each->end_status.has_value(); };
+    if (!stopping_.empty() && std::ranges::all_of(stopping_, has_ended))
+      status = stopping_.back()->end_status;
     if (status && !end_) end(exit_code_of(*status), {});
   }
 
@@ -240,6 +257,7 @@ class GuestProgram final : public sim::Program {
     const auto effect = options_.reports_effects ? file_effect_of(caller) : std::nullopt;
     if (effect) observer_->on_effect(*effect, /*is_after=*/false);
     if (is_halted()) co_return false;
+    const Instant began = processor_.kernel().now();
     int64_t result = 0;
     if (call.wait != nullptr)
       result = co_await call.wait(caller);
@@ -249,7 +267,8 @@ class GuestProgram final : public sim::Program {
       result = system_->refuse(std::string(call.name), std::string(call.advice));
     result = report_files(caller, result);
     if (system_->course.lists_calls()) list_call(*thread, call, result);
-    thread->keeps_turn = caller.keeps_turn;
+    const Duration least = spins_.note_call(caller, result, processor_.kernel().now() > began);
+    thread->keeps_turn = caller.keeps_turn && least == Duration{};
     if (!thread->keeps_turn)
       system_->course.note(thread->id, thread->call.number, result, caller.digest);
     if (end_ || thread->process.end_status || result == kThreadIsOver) co_return false;
@@ -263,9 +282,10 @@ class GuestProgram final : public sim::Program {
     if (const auto pause = pauses_.pass(*thread, call.name, processor_.local_time()))
       co_await hold(*pause);
     // Yield: other ready fibers may run first, and pending input can arrive.
-    const Instant next =
-        processor_.local_time() + options_.call_time + pause_after(*thread, result);
-    const Result<void> yielded = co_await work_.sleep_until(std::max(next, earliest));
+    const Duration time = std::max(options_.call_time + pause_after(*thread, result, least), least);
+    const Instant next = std::max(processor_.local_time() + time, earliest);
+    spins_.note_turn(caller, next - processor_.local_time());
+    const Result<void> yielded = co_await work_.sleep_until(next);
     co_return yielded.has_value();
   }
 
@@ -287,9 +307,9 @@ class GuestProgram final : public sim::Program {
     system_->course.list((env_.clock.now() - Instant{}).ns, thread.id, text, result);
   }
 
-  Duration pause_after(Thread& thread, int64_t result) {
+  Duration pause_after(Thread& thread, int64_t result, Duration least) {
     const bool looks = looks_for_events(thread.call.number);
-    if (looks) count_look(thread, result != 0);
+    if (looks || least > Duration{}) count_look(thread, looks && result != 0);
     if (count_own_wakeups(thread, looks && result > 0) > kOwnWakeupsFree && looks)
       return milliseconds(1);
     const bool is_idle = result == -EAGAIN || (result == 0 && looks);
@@ -332,7 +352,9 @@ class GuestProgram final : public sim::Program {
   std::unique_ptr<Tracer> tracer_;
   std::unique_ptr<System> system_;
   std::optional<ProgramEnded> end_;
+  std::vector<const Process*> stopping_;
   ThreadPauses pauses_;
+  SpinWatch spins_;
   Notifier ended_;
   Scope scope_;  // last member: its tasks use the others
 };

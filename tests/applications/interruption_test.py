@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: an interrupted campaign loses no outcome, and leaves no process or folder. Method: signals, and a limit on the size of files."""
+"""Goal: an interrupted run or campaign loses no outcome, and leaves no process or folder. Method: signals, and a limit on the size of files."""
+import itertools
 import os
 import pathlib
 import py_compile
@@ -19,6 +20,10 @@ def children(process):
     return [int(each) for each in pathlib.Path(f"/proc/{process}/task/{process}/children").read_text().split()]
 
 
+def descendants(process):
+    return [each for child in children(process) for each in (child, *descendants(child))]
+
+
 def is_alive(process):
     try:
         return ") Z " not in pathlib.Path(f"/proc/{process}/stat").read_text()
@@ -33,11 +38,15 @@ class Interruption(Checkout):
             self.assertLess(time.monotonic(), end)
             time.sleep(0.005)
 
-    def start(self, *words):
-        campaign = self.enterContext(subprocess.Popen(
-            [FAULTLINE, "check", "s.yaml", "--jobs", "2", *words], cwd=self.folder, env={**os.environ, "TMPDIR": str(self.top)},
+    def launch(self, *words):
+        process = self.enterContext(subprocess.Popen(
+            [FAULTLINE, *words], cwd=self.folder, env={**os.environ, "TMPDIR": str(self.top)},
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True))
-        self.addCleanup(campaign.kill)
+        self.addCleanup(process.kill)
+        return process
+
+    def start(self, *words):
+        campaign = self.launch("check", "s.yaml", "--jobs", "2", *words)
         self.wait_for(lambda: len(children(campaign.pid)) == 2)
         return campaign
 
@@ -55,7 +64,7 @@ class Interruption(Checkout):
     def check_end(self, send, number, code):
         campaign = self.start("--app", "app=: >/tmp/up; while :; do :; done")
         self.wait_for(lambda: len(list(self.top.glob("faultline-*/app/up"))) == 2)
-        processes = [each for worker in children(campaign.pid) for each in (worker, *children(worker))]
+        processes = descendants(campaign.pid)
         began = time.monotonic()
         send(campaign.pid, number)
         self.assertEqual(code, campaign.wait())
@@ -67,6 +76,21 @@ class Interruption(Checkout):
         for way in ((os.killpg, signal.SIGINT, 130), (os.kill, signal.SIGTERM, 130), (os.kill, signal.SIGKILL, -9), (os.killpg, signal.SIGKILL, -9)):
             with self.subTest(way):
                 self.check_end(*way)
+
+    def test_a_run_stops_while_its_program_computes(self):
+        clock = f"exec {sys.executable} -c 'import time\nwhile time.time(): sum(range(20_000))'"
+        ways = itertools.product((("run",), ("check", "--jobs", "1")), ("while :; do :; done", clock), (signal.SIGINT, signal.SIGTERM))
+        for verb, loop, number in ways:
+            with self.subTest(verb=verb, loop=loop, signal=number):
+                run = self.launch(*verb, "s.yaml", "--app", f"app=sleep 100 & : >/tmp/up; {loop}")
+                self.wait_for(lambda: any(self.top.glob("faultline-*/app/up")))
+                time.sleep(0.5)
+                processes = descendants(run.pid)
+                self.assertGreaterEqual(len(processes), 2)
+                run.send_signal(number)
+                self.assertEqual(130, run.wait(10))
+                self.wait_for(lambda processes=processes: not any(map(is_alive, processes)))
+                self.assertEqual(["shop"], os.listdir(self.top))
 
     def test_a_failed_write_stops_the_campaign(self):
         done = self.faultline("check", "s.yaml", *WRITES, "--seeds", "1..1000000", "--results", "r.jsonl", timeout=60,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: no process number of a simulated program reaches the real kernel.
+"""Goal: no process number of a simulated program reaches the real kernel, and numbers and signals mean the right process.
 Method: every call in the kernel's table must be held or known to take none; a program tries the others on a child of this test."""
 import json
 import os
@@ -44,6 +44,17 @@ class SystemCalls(Checkout):
         self.assertEqual({"access": "ENOENT", "wait4": "ECHILD", "clock_getres": "EINVAL", "prctl": "EINVAL"},
                          {name: result for name, result in results.items() if result not in ("ESRCH", "ENOSYS")})
         self.assertEqual(before, (os.sched_getscheduler(other), os.getpriority(os.PRIO_PROCESS, other)))
+
+    def test_a_restarted_program_does_not_find_itself_in_its_pid_file(self):
+        command = "app=if test -e pid; then kill -0 $(cat pid) 2>/dev/null || echo stale; else echo $$ >pid; exit 1; fi"
+        self.assertRegex(self.faultline("run", "s.yaml", "--app", command, "--app-output", "-").stdout, r" s  app +stale\n")
+
+    def test_sigterm_reaches_the_program_behind_the_shell(self):
+        self.write("stops.sh", "trap 'sleep 1; echo stopped; exit 0' TERM; sleep 100 & wait")
+        stop = ("--set", "clients[id=app].stop=2s")
+        for command in ("sh stops.sh", "exec sh stops.sh", "cd . && A=1 sh stops.sh; sleep 100", ". ./stops.sh"):
+            with self.subTest(command):
+                self.assertEqual(["stopped"], self.printed(command, *stop))
 
 
 if __name__ == "__main__":

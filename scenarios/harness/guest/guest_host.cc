@@ -27,6 +27,9 @@ namespace {
 
 constexpr const char* kBrokerPortText = ":9092";
 constexpr uint16_t kBrokerPort = 9092;
+// Linux has at most 4,194,304 process numbers.
+constexpr int32_t kStartsNumbered = 4000;
+constexpr int32_t kProcessesPerStart = 1000;
 // Names a directory in which each process of a guest lists its held calls, to compare two runs.
 constexpr const char* kCallsVariable = "FAULTLINE_CALLS";
 
@@ -73,11 +76,13 @@ std::string driver_name(ClientLibrary library) {
 
 class RunningGuests final : public RunningApplications {
  public:
-  RunningGuests(const Scenario& scenario, RunSignals& signals, FindSoftware find)
+  RunningGuests(const Scenario& scenario, RunSignals& signals, FindSoftware find,
+                std::function<bool()> is_interrupted)
       : scenario_(scenario),
         signals_(signals),
         environment_(environment_for(scenario)),
         find_(std::move(find)),
+        is_interrupted_(std::move(is_interrupted)),
         decisions_(controllers_of(scenario)),
         folders_(commands_of(scenario)) {
     for (const Broker& node : scenario.cluster.nodes()) hosts_.push_back(node.id);
@@ -109,8 +114,12 @@ class RunningGuests final : public RunningApplications {
     // long as the Python code between them really does.
     options.call_time =
         client.library == ClientLibrary::kKafkaPython ? microseconds(25) : client.call_time;
-    // The drivers and Kafka's brokers do not measure the processor.
-    if (client.type == ClientType::kApplication) options.slow_read = microseconds(2);
+    if (client.type == ClientType::kApplication) {
+      options.is_shell = true;
+      options.slow_read = microseconds(2);
+      // After a restart, the number in a stale pid file must not be the program's own.
+      options.first_process += starts_[client.id]++ % kStartsNumbered * kProcessesPerStart;
+    }
     options.overlay = folders_.overlay();
     options.forwarded_port = kBrokerPort;
     for (const Broker& broker : scenario_.cluster.brokers)
@@ -192,6 +201,7 @@ class RunningGuests final : public RunningApplications {
     options.command = {.words = std::move(words),
                        .environment = environment_,
                        .folder = own ? own->work : std::string()};
+    options.is_interrupted = is_interrupted_;
     options.name = name;
     options.hosts = hosts_;
     options.folder = own ? own->temporary : std::string();
@@ -208,11 +218,13 @@ class RunningGuests final : public RunningApplications {
   RunSignals& signals_;
   const std::vector<std::string> environment_;
   const FindSoftware find_;
+  const std::function<bool()> is_interrupted_;
   ClusterDecisions decisions_;
   AllLogBounds bounds_;
   AllShareDeliveries shares_;
-  std::map<int32_t, BrokerDisk> disks_;     // by node
-  std::map<std::string, int> processes_{};  // how many each node has had
+  std::map<int32_t, BrokerDisk> disks_;      // by node
+  std::map<std::string, int> processes_{};   // how many each node has had
+  std::map<std::string, int32_t> starts_{};  // by client id
   std::vector<std::string> hosts_;
   std::map<std::string, ApplicationLife> lives_;  // by client id
   Folders folders_;
@@ -234,7 +246,7 @@ std::string GuestHost::why_no_library(ClientLibrary library) const {
 
 std::unique_ptr<RunningApplications> GuestHost::begin(const Scenario& scenario,
                                                       RunSignals& signals) const {
-  return std::make_unique<RunningGuests>(scenario, signals, find_);
+  return std::make_unique<RunningGuests>(scenario, signals, find_, is_interrupted_);
 }
 
 }  // namespace faultline::scenarios

@@ -3,6 +3,7 @@
 // guests of the simulator.
 #pragma once
 
+#include <functional>
 #include <utility>
 
 #include "scenarios/harness/guest/broker_software.h"
@@ -13,9 +14,11 @@ namespace faultline::scenarios {
 class GuestHost final : public ApplicationHost {
  public:
   enum class Commands : uint8_t { kRefused, kAllowed };
-  // `find` may be empty: then only this project's own brokers run.
-  explicit GuestHost(Commands commands = Commands::kAllowed, FindSoftware find = {})
-      : commands_(commands), find_(std::move(find)) {}
+  // `find` may be empty: then only this project's own brokers run. For `is_interrupted`, see
+  // guest::Options.
+  explicit GuestHost(Commands commands = Commands::kAllowed, FindSoftware find = {},
+                     std::function<bool()> is_interrupted = {})
+      : commands_(commands), find_(std::move(find)), is_interrupted_(std::move(is_interrupted)) {}
 
   bool may_run_commands() const override { return commands_ == Commands::kAllowed; }
   std::string why_no_brokers(const std::string& software) const override;
@@ -26,6 +29,7 @@ class GuestHost final : public ApplicationHost {
  private:
   const Commands commands_;
   const FindSoftware find_;
+  const std::function<bool()> is_interrupted_;
 };
 
 }  // namespace faultline::scenarios

@@ -34,6 +34,7 @@ class GuestDisk {
 
 struct Options {
   Command command;
+  bool is_shell = false;  // the command is a shell that only starts the actual program
   // If set, these are called when the guest prints, when it has created, renamed or deleted a path,
   // and when it has run out of descriptors.
   std::function<void(std::string_view text)> on_printed{};
@@ -41,7 +42,10 @@ struct Options {
   std::function<void()> on_no_descriptor{};
   // Called if the simulator gives up on one of its threads. The program is not restarted.
   std::function<void(const std::string& reason)> on_stuck{};
-  std::string name;  // name of its machine
+  // If set, it is polled while the guest runs. When it returns true, the whole simulation stops.
+  std::function<bool()> is_interrupted{};
+  std::string name;             // name of its machine
+  int32_t first_process = 100;  // the number that the program sees for itself
   // Machines that it can address by name; the n-th has the address 10.7.0.n.
   std::vector<std::string> hosts;
   // A connection to this port of localhost goes to one of these machines, unless the guest listens

@@ -43,6 +43,7 @@ Thread& Processes::add_process(pid_t real, const Process& parent, bool shares_me
 void Processes::remove(Thread& thread) { std::erase(thread.process.threads, &thread); }
 
 void Processes::become_program(Process& process) {
+  process.has_executed = true;
   process.space = next_space_++;
   process.next_mapping = kFirstMapping;
   process.tells_threads = false;

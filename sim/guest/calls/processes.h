@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Processes: the threads and processes of a guest, by the numbers that the guest sees. Numbers
-// start at 100 and are assigned in order of creation, to threads and processes alike, as on Linux.
+// are assigned in order of creation, to threads and processes alike, as on Linux.
 #pragma once
 
 #include <memory>
@@ -12,7 +12,8 @@ namespace faultline::guest {
 
 class Processes {
  public:
-  Processes(OpenFiles& files, Timers& timers) : files_(files), timers_(timers) {}
+  Processes(OpenFiles& files, Timers& timers, int32_t first_id)
+      : files_(files), timers_(timers), next_id_(first_id) {}
 
   // Adds the program's first process and its first thread.
   Thread& begin(pid_t real);
@@ -35,7 +36,7 @@ class Processes {
   // Never erased: the parent may still ask how it ended.
   std::vector<std::unique_ptr<Process>> processes_;
   std::vector<std::unique_ptr<Thread>> threads_;  // never erased: their fibers end later
-  int32_t next_id_ = 100;
+  int32_t next_id_;
   int32_t next_space_ = 1;
 };
 

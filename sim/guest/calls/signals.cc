@@ -90,6 +90,12 @@ bool send_signal(Process& process, Thread* thread, int signal) {
   return true;
 }
 
+bool has_default_action(const Process& process, int signal) {
+  if (process.threads.empty()) return true;
+  const SignalSets sets = sets_of(*process.threads.front());
+  return !has(sets.caught | sets.ignored, signal);
+}
+
 bool has_pending(const Thread& thread, uint64_t signals) {
   return (sets_of(thread).pending & signals) != 0;
 }

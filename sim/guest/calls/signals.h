@@ -13,5 +13,7 @@ bool send_signal(Process& process, Thread* thread, int signal);
 
 // Returns whether one of `signals` is pending for the thread, which blocks it.
 bool has_pending(const Thread& thread, uint64_t signals);
+// Returns whether the process neither catches nor ignores the signal.
+bool has_default_action(const Process& process, int signal);
 
 }  // namespace faultline::guest

@@ -23,7 +23,7 @@ System::System(Env& environment, const Options& start_options, Tracer& holder,
       file_times(start_options.real_begin,
                  environment.clock.wall_now() + (Instant{} - environment.clock.now()),
                  start_options.mounts),
-      processes(files, environment.timers),
+      processes(files, environment.timers, start_options.first_process),
       tasks_(environment.executor) {}
 
 Task<bool> System::wait(Thread* thread, Instant deadline) {

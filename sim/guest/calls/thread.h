@@ -28,6 +28,7 @@ struct Process {
   uint64_t next_mapping = 0;   // address of the next mapping, if the simulator chooses addresses
   bool tells_threads = false;  // its own code answers gettid()
   bool holds_parent = false;   // its parent waits until it executes another program (vfork)
+  bool has_executed = false;   // it has replaced its program (exec)
   std::optional<int> end_status{};  // as waitpid() reports it
   bool is_reaped = false;
   Instant alarm_at = Instant::far_future();  // setitimer(), alarm()
@@ -40,6 +41,12 @@ struct PollCounts {
   Instant since{};
   int in_vain = 0;
   int found = 0;
+};
+
+// What a thread has done since it last waited or did any work: see SpinWatch.
+struct Fruitless {
+  int64_t calls = 0;
+  Duration time{};  // starts again after each second
 };
 
 // What a thread has asked of the scheduler. New threads inherit it.
@@ -64,6 +71,7 @@ struct Thread {
   int path_questions = 0;      // consecutive calls that only ask about paths
   bool keeps_turn = false;     // its latest call took no time and gave others no turn
   PollCounts looks{};
+  Fruitless fruitless{};
   Scheduling scheduling{};
   Alarm alarm;  // wakes the thread when it waits
   bool waits_for_change = false;

@@ -19,6 +19,7 @@ struct Command {
   std::string folder;                    // working directory; empty: the current one
   bool lays_out_memory = false;          // as if can_fix_addresses() returned false
   int files_end = kGuestFilesEnd;        // limit of descriptors, if this machine permits so many
+  int computing_seconds_max = 30;        // CPU time of a thread without progress
 };
 
 // Returns whether address randomization can be turned off. The default rules of containers forbid

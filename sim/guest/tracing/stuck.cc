@@ -16,11 +16,11 @@ namespace faultline::guest {
 namespace {
 
 constexpr timespec kLook{1, 0};
-constexpr int64_t kComputingSecondsMax = 30;  // of CPU time, so that a busy machine does not matter
 constexpr int kWaitingLooksMax = 5;
 
 std::string read_about(pid_t thread, const char* what) {
-  const std::string path = "/proc/" + std::to_string(thread) + "/" + what;
+  const std::string number = std::to_string(thread);
+  const std::string path = "/proc/" + number + "/task/" + number + "/" + what;
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   std::array<char, 1024> text{};
   const ssize_t size = file < 0 ? 0 : ::read(file, text.data(), text.size());
@@ -30,7 +30,7 @@ std::string read_about(pid_t thread, const char* what) {
 
 struct Activity {
   char state = '?';     // R: running
-  int64_t seconds = 0;  // CPU time of all threads of its process
+  int64_t seconds = 0;  // CPU time
 };
 
 // The format is "12 (name) R 1 ..". The name may contain blanks and parentheses.
@@ -59,16 +59,25 @@ void watch_children() {
   sigset_t children;
   sigemptyset(&children);
   sigaddset(&children, SIGCHLD);
-  sigprocmask(SIG_BLOCK, &children, nullptr);  // so that wait_unless_stuck() can use sigtimedwait()
+  sigprocmask(SIG_BLOCK, &children, nullptr);  // so that StuckWatch can use sigtimedwait()
 }
 
-std::string wait_unless_stuck(pid_t thread, int& status, bool has_just_begun) {
+std::string StuckWatch::wait(pid_t thread, int& status, bool has_just_begun,
+                             const std::function<bool()>& is_interrupted) {
   sigset_t children;
   sigemptyset(&children);
   sigaddset(&children, SIGCHLD);
   int waiting_looks = 0;
-  int64_t computed_before = -1;
   for (bool looks_first = !has_just_begun;; looks_first = true) {
+    if (is_interrupted && is_interrupted()) return "interrupted";
+    if (const auto now = std::chrono::steady_clock::now(); now >= next_look_) {
+      next_look_ = now + std::chrono::seconds(kLook.tv_sec);
+      const int64_t computed = activity_of(thread).seconds;
+      if (computed - computed_before_.try_emplace(thread, computed).first->second >= seconds_max_)
+        return "it spins: a thread has computed for " + std::to_string(seconds_max_) +
+               " s without waiting, reading or writing. Computing takes no simulated time, and no "
+               "other thread runs meanwhile";
+    }
     const pid_t who = looks_first ? waitpid(thread, &status, __WALL | WNOHANG) : 0;
     if (who == thread) return {};
     if (who < 0 && errno != EINTR) return "it has vanished";
@@ -79,13 +88,7 @@ std::string wait_unless_stuck(pid_t thread, int& status, bool has_just_begun) {
       return {};
     }
     if (sigtimedwait(&children, nullptr, &kLook) >= 0 || errno != EAGAIN) continue;
-    const Activity activity = activity_of(thread);
-    if (computed_before < 0) computed_before = activity.seconds;
-    if (activity.seconds - computed_before >= kComputingSecondsMax)
-      return "it has computed for " + std::to_string(kComputingSecondsMax) +
-             " s without a system call: it may wait in a loop for another of its threads, none of "
-             "which runs meanwhile";
-    waiting_looks = activity.state == 'S' ? waiting_looks + 1 : 0;
+    waiting_looks = activity_of(thread).state == 'S' ? waiting_looks + 1 : 0;
     if (waiting_looks >= kWaitingLooksMax) {
       const std::string call = read_about(thread, "syscall");
       return "it waits in system call " + call.substr(0, call.find(' ')) +

@@ -15,7 +15,6 @@
 #include "broker/base/assert.h"
 #include "sim/guest/tracing/image.h"
 #include "sim/guest/tracing/memory.h"
-#include "sim/guest/tracing/stuck.h"
 
 namespace faultline::guest {
 namespace {
@@ -84,7 +83,8 @@ Result<std::unique_ptr<Tracer>> Tracer::start(const Command& command,
   watch_children();
   int file = -1;
   TRY_ASSIGN(char* const pages, make_pages(file));
-  std::unique_ptr<Tracer> tracer(new Tracer(pages, std::move(chance)));
+  std::unique_ptr<Tracer> tracer(
+      new Tracer(pages, std::move(chance), command.computing_seconds_max));
   tracer->lays_out_memory_ = command.lays_out_memory || !can_fix_addresses();
   const Result<pid_t> started = launch(command, held, tracer->lays_out_memory_, file);
   ::close(file);
@@ -105,13 +105,13 @@ Tracer::~Tracer() {
     if (who > 0 && WIFSTOPPED(status)) ptrace(PTRACE_CONT, who, nullptr, nullptr);
 }
 
-Stop Tracer::run(pid_t thread) {
+Stop Tracer::run(pid_t thread, const std::function<bool()>& is_interrupted) {
   int signal = 0;
   for (;;) {
     ptrace(PTRACE_CONT, thread, nullptr, signal);
     signal = 0;
     int status = 0;
-    if (!wait_for(thread, status, true)) return Stop::kStuck;
+    if (!wait_for(thread, status, true, is_interrupted)) return Stop::kStuck;
     if (!WIFSTOPPED(status)) {
       end_status_ = status;
       return Stop::kEnd;
@@ -124,8 +124,9 @@ Stop Tracer::run(pid_t thread) {
   }
 }
 
-bool Tracer::wait_for(pid_t thread, int& status, bool has_just_begun) {
-  stuck_ = wait_unless_stuck(thread, status, has_just_begun);
+bool Tracer::wait_for(pid_t thread, int& status, bool has_just_begun,
+                      const std::function<bool()>& is_interrupted) {
+  if (stuck_.empty()) stuck_ = watch_.wait(thread, status, has_just_begun, is_interrupted);
   return stuck_.empty();
 }
 

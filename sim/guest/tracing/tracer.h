@@ -23,6 +23,7 @@
 #include "sim/guest/tracing/launch.h"
 #include "sim/guest/tracing/one_processor.h"
 #include "sim/guest/tracing/shared_pages.h"
+#include "sim/guest/tracing/stuck.h"
 
 namespace faultline::guest {
 
@@ -56,7 +57,10 @@ class Tracer {
   // A page that guests see at kRoomAddress. It holds arguments for calls that the kernel executes.
   char* room() const { return pages_ + 2 * kPageBytes; }
 
-  Stop run(pid_t thread);
+  // Returns kStuck at once if `is_interrupted` is set and returns true.
+  Stop run(pid_t thread, const std::function<bool()>& is_interrupted);
+  // Restarts the count of the thread's CPU time: see Command::computing_seconds_max.
+  void note_progress(pid_t thread) { watch_.note_progress(thread); }
   const SystemCall& call() const { return call_; }
   // How a process ended, in the format of waitpid().
   int end_status() const { return end_status_; }
@@ -80,8 +84,10 @@ class Tracer {
   void let_process_end(pid_t thread, pid_t process, std::span<const pid_t> threads);
 
  private:
-  Tracer(char* pages, Chance chance) : pages_(pages), chance_(std::move(chance)) {}
-  bool wait_for(pid_t thread, int& status, bool has_just_begun);
+  Tracer(char* pages, Chance chance, int computing_seconds_max)
+      : pages_(pages), chance_(std::move(chance)), watch_(computing_seconds_max) {}
+  bool wait_for(pid_t thread, int& status, bool has_just_begun,
+                const std::function<bool()>& is_interrupted = {});
   void reap(pid_t thread);
   int signal_for(pid_t thread, int signal);
   bool emulate_tick_read(pid_t thread);
@@ -89,6 +95,7 @@ class Tracer {
   const OneProcessor together_;
   char* const pages_;
   const Chance chance_;
+  StuckWatch watch_;
   pid_t first_ = 0;
   bool lays_out_memory_ = false;
   bool has_clocks_ = false;

@@ -10,6 +10,7 @@
 #include <mutex>
 #include <string>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include <arpa/inet.h>
@@ -211,10 +212,66 @@ void thread_numbers() {
   say("error", syscall(SYS_close, -1) == -1 && errno == EBADF);
 }
 
-constexpr Case kCases[] = {{"sleeping", &sleeping}, {"thread_numbers", &thread_numbers},
-                           {"threads", &threads},   {"pipes", &pipes},
-                           {"waiting", &waiting},   {"sockets", &sockets},
-                           {"files", &files},       {"machine", &machine}};
+// Doubles the length of a loop until it takes more than a microsecond, as .NET does. Each round
+// begins at another place in the series of reads.
+void calibration() {
+  int doublings_max = 0;
+  bool goes_back = false;
+  auto wall = std::chrono::system_clock::now();
+  for (int round = 0; round < 200; ++round) {
+    for (int i = 0; i < round; ++i) {
+      const auto before = std::exchange(wall, std::chrono::system_clock::now());
+      goes_back |= wall < before;
+    }
+    int doublings = 0;
+    for (std::chrono::nanoseconds took{}; took.count() <= 1000 && doublings < 20; ++doublings) {
+      const auto begin = steady_clock::now();
+      for (volatile int i = 0; i < 64 << doublings;) i = i + 1;
+      took = steady_clock::now() - begin;
+    }
+    doublings_max = std::max(doublings_max, doublings);
+  }
+  say("ends soon", doublings_max <= 16);
+  say("goes back", goes_back);
+}
+
+// These never end.
+template <void (*kStep)()>
+void forever() {
+  for (volatile bool goes_on = true; goes_on;) kStep();
+}
+void read_clock() { (void)steady_clock::now(); }
+void ask_process() { syscall(SYS_getppid); }
+void ask_priority() { sched_getscheduler(0); }
+void read_ticks() { asm volatile("rdtsc" ::: "rax", "rdx"); }
+void compute() {
+  for (volatile int i = 0; i < 1'000'000;) i = i + 1;
+}
+void compute_and_ask() {
+  compute();
+  ask_process();
+}
+void compute_and_sleep() {
+  compute();
+  usleep(1000);
+}
+
+constexpr Case kCases[] = {{"calibration", &calibration},
+                           {"read_clock", &forever<read_clock>},
+                           {"ask_process", &forever<ask_process>},
+                           {"ask_priority", &forever<ask_priority>},
+                           {"read_ticks", &forever<read_ticks>},
+                           {"compute", &forever<compute>},
+                           {"compute_and_ask", &forever<compute_and_ask>},
+                           {"compute_and_sleep", &forever<compute_and_sleep>},
+                           {"sleeping", &sleeping},
+                           {"thread_numbers", &thread_numbers},
+                           {"threads", &threads},
+                           {"pipes", &pipes},
+                           {"waiting", &waiting},
+                           {"sockets", &sockets},
+                           {"files", &files},
+                           {"machine", &machine}};
 
 int run(std::string_view name) {
   const auto consider = [&](const Case& each) {

@@ -73,6 +73,7 @@ struct Played {
   std::string folder{};
   SlowDisk* disk = nullptr;
   std::vector<Mount> mounts{};
+  int computing_seconds_max = Command{}.computing_seconds_max;
 };
 
 Seen play(const Played& wanted) {
@@ -88,7 +89,9 @@ Seen play(const Played& wanted) {
     options.command = {.words = wanted.words,
                        .environment = {"PATH=/usr/bin:/bin", "LANG=C.UTF-8"},
                        .folder = wanted.folder,
-                       .lays_out_memory = wanted.lays_out_memory};
+                       .lays_out_memory = wanted.lays_out_memory,
+                       .computing_seconds_max = wanted.computing_seconds_max};
+    options.slow_read = microseconds(2);
     options.name = "app";
     options.hosts = {"app"};
     options.real_begin = wanted.real_begin;
@@ -147,7 +150,8 @@ INSTANTIATE_TEST_SUITE_P(Programs, Cases,
                                            "children", "programs", "interrupts", "awaited",
                                            "broken_pipe", "killed_threads", "local_sockets", "ipv6",
                                            "both_versions", "late_service", "much_at_once",
-                                           "patience", "shut_sockets", "socket_options"),
+                                           "patience", "shut_sockets", "socket_options",
+                                           "named_pipes", "calibration"),
                          [](const auto& each) { return each.param; });
 
 std::vector<std::string> shell(std::string text) { return {"/bin/sh", "-c", std::move(text)}; }
@@ -179,6 +183,35 @@ TEST_F(Guests, say_that_there_is_no_such_program) {
   const Seen seen = play({.words = {"/there/is/none"}});
   ASSERT_EQ(seen.ended.size(), 1U) << "starting the program again would be pointless";
   EXPECT_EQ(seen.ended[0].reason, "there is no program /there/is/none");
+}
+
+TEST_F(Guests, get_silent_watches_and_the_run_notes_that) {
+  const Seen seen = play({.words = {GUEST_CASES, "watches"}});
+  EXPECT_EQ(seen.text, by_itself("watches"));
+  EXPECT_EQ(seen.refused, std::vector<std::string>{"inotify"});
+}
+
+TEST_F(Guests, are_stopped_if_they_spin_on_cheap_calls) {
+  for (const char* const name : {"read_clock", "ask_process", "ask_priority"}) {
+    const Seen seen = play({.words = {GUEST_CASES, name}, .time = seconds(70)});
+    ASSERT_EQ(seen.ended.size(), 1U) << name;
+    EXPECT_TRUE(seen.ended[0].reason.starts_with("it spins: for 60 simulated seconds")) << name;
+  }
+}
+
+TEST_F(Guests, are_stopped_if_they_compute_without_progress) {
+  for (const char* const name : {"compute", "compute_and_ask", "read_ticks"}) {
+    const Seen seen = play({.words = {GUEST_CASES, name}, .computing_seconds_max = 1});
+    ASSERT_EQ(seen.ended.size(), 1U) << name;
+    EXPECT_TRUE(seen.ended[0].reason.starts_with("it spins: a thread has computed for 1 s"))
+        << name;
+  }
+}
+
+TEST_F(Guests, may_compute_for_long_if_they_wait_in_between) {
+  const Played played{
+      .words = {GUEST_CASES, "compute_and_sleep"}, .time = seconds(3), .computing_seconds_max = 1};
+  EXPECT_EQ(play(played).ended.size(), 0U);
 }
 
 TEST_F(Guests, differ_from_seed_to_seed) {
