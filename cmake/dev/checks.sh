@@ -44,6 +44,10 @@ run_clients() {
     [[ -d build/postgresql ]] || micromamba create -q -y -p "$PWD/build/postgresql" -c conda-forge postgresql
     PATH=$PATH:$PWD/build/postgresql/bin
   fi
+  if [[ ! -d build/clients/dotnet && $(uname -m) == x86_64 ]] && command -v micromamba >/dev/null; then
+    micromamba create -q -y -p "$PWD/build/clients/dotnet" -c conda-forge dotnet
+  fi
+  unpack_packages clients/rsyslog rsyslog rsyslog-kafka libestr0 libfastjson4  # librdkafka comes with kcat
   install_clients
   npm_ci tests/clients/kafkajs build/clients/kafkajs
   npm_ci tests/clients/jest build/clients/jest

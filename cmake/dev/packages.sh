@@ -104,6 +104,20 @@ unpack_program() {
   rm -f build/tools/"$1"_*.deb
 }
 
+# unpack_packages FOLDER PACKAGE...: extracts whole packages into build/FOLDER, for the same reason.
+unpack_packages() {
+  local target=build/$1 package
+  [[ $(package_source) == apt && ! -d $target/usr ]] || return 0
+  say "downloading ${*:2} to $target"
+  mkdir -p "$target"
+  if (cd "$target" && { apt-get -q download "${@:2}" || { apt-get -q update && apt-get -q download "${@:2}"; }; }) >build/install.log 2>&1; then
+    for package in "$target"/*.deb; do dpkg-deb --extract "$package" "$target"; done
+  else
+    say "could not download $2, so its tests will be skipped (log: build/install.log)"
+  fi
+  rm -f "$target"/*.deb
+}
+
 # install_commands COMMAND=PACKAGE...: installs the packages of the commands that are not on the PATH.
 install_commands() {
   local pair wanted=()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Goal: unmodified services and their clients run in the simulator: HTTP with FastAPI and with gunicorn, gRPC, faust,
-and the databases Redis and PostgreSQL. Method: orders go through the service to Kafka or back while a broker is killed.
+ASP.NET Core, rsyslog, and the databases Redis and PostgreSQL. Method: orders go through the service to Kafka or back while a broker is killed.
 The exit code of the client is the verdict; the service beside it runs until the end.
 
 Usage: services_test.py FAULTLINE CLIENTS_DIRECTORY [TEST..]
@@ -12,6 +12,7 @@ import platform
 import shutil
 import subprocess
 import sys
+import tempfile
 import unittest
 from typing import Any, cast
 
@@ -19,6 +20,7 @@ from stock_programs import HERE, why_no_postgresql
 
 FAULTLINE, PYTHON = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]).absolute() / "servers" / "bin" / "python"
 SERVICES = HERE / "services"
+DOTNET, RSYSLOG = PYTHON.parents[2] / "dotnet/lib/dotnet/dotnet", PYTHON.parents[2] / "rsyslog/usr"
 
 
 def account(*options: str) -> dict[str, Any]:
@@ -68,6 +70,28 @@ class Heavy(Case):
         steps = ["import time, pg8000.native", run.format(8, "CREATE TABLE t AS SELECT 42"), run.format(20, "TABLE t")]
         account("--app", "db=./postgres.sh", "--app", f'test={PYTHON} -c "{"; ".join(steps)}; assert rows == [[42]]"',
                 "--exit", "test=0", "--set", f"faults.timeline={json.dumps(faults)}")
+
+    @unittest.skipUnless(DOTNET.exists(), "needs the .NET SDK; ./dev clients installs it")
+    def test_aspnet_core_serves_and_shuts_down(self) -> None:
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(SERVICES / "aspnet_shop", folder, dirs_exist_ok=True)
+        subprocess.run([DOTNET, "build", "--source", ".", "--disable-build-servers", "-o", "out"], cwd=folder, check=True,
+                       env={**os.environ, "DOTNET_CLI_HOME": str(folder), "DOTNET_CLI_TELEMETRY_OPTOUT": "1", "DOTNET_NOLOGO": "1"})
+        options = ("--app", f"shop={DOTNET} {folder}/out/shop.dll", "--exit", "shop=0", "--set", "clients[id=shop].stop=20s",
+                   "--app", f"buyer={PYTHON} buyer.py", "--exit", "buyer=0")
+        account(*options, "--app-output", f"{folder}/printed")
+        self.assertIn("shut down after 20 orders", (folder / "printed").read_text(encoding="utf-8"))
+        subprocess.run([FAULTLINE, "check", HERE / "services.json", "--seeds", "1..2", "--twice", *options], cwd=SERVICES, check=True)
+
+    @unittest.skipUnless(RSYSLOG.exists(), "needs Debian's rsyslog and rsyslog-kafka; ./dev clients unpacks them")
+    def test_rsyslog_relays_after_a_kill(self) -> None:
+        libraries = RSYSLOG / "lib/x86_64-linux-gnu"
+        command = f"LD_LIBRARY_PATH={libraries} {RSYSLOG}/sbin/rsyslogd -M {libraries}/rsyslog -i /tmp/pid -n -f relay.conf"
+        kill = [{"at": "10s", "kind": "kill", "node": "relay", "restart_after": "1s"}]
+        felt = account("--app", f"relay={command}", "--set", f"faults.timeline={json.dumps(kill)}")
+        self.assertGreater(felt["web"]["acked"], 250)
+        self.assertGreaterEqual(felt["relay"]["acked"], felt["web"]["acked"])
+        self.assertEqual((0, 0, 0), (felt["relay"]["lost"], felt["relay"]["skipped"], felt["relay"]["ended"]))
 
     def test_gunicorn(self) -> None:
         self.place_orders(f"{PYTHON} -m gunicorn --workers 2 --timeout 90 --bind 0.0.0.0:8080 gunicorn_shop:shop", "buyer.py")
