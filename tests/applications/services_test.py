@@ -20,7 +20,7 @@ from stock_programs import HERE, why_no_postgresql
 
 FAULTLINE, PYTHON = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]).absolute() / "servers" / "bin" / "python"
 SERVICES = HERE / "services"
-DOTNET, RSYSLOG = PYTHON.parents[2] / "dotnet/lib/dotnet/dotnet", PYTHON.parents[2] / "rsyslog/usr"
+DOTNET, RSYSLOG = (PYTHON.parents[2] / "dotnet/lib/dotnet/dotnet").resolve(), PYTHON.parents[2] / "rsyslog/usr"
 
 
 def account(*options: str) -> dict[str, Any]:
