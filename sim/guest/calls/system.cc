@@ -16,14 +16,14 @@ System::System(Env& environment, const Options& start_options, Tracer& holder,
       observer(watcher),
       addresses(start_options.hosts, start_options.name),
       paths(start_options.folder, start_options.shown, start_options.mounts),
-      clock(environment),
+      clock(environment, start_options.slow_read),
       course(environment.probe, start_options.calls_file),
       printer(environment.probe),
       read_files(environment.probe, start_options),
       file_times(start_options.real_begin,
                  environment.clock.wall_now() + (Instant{} - environment.clock.now()),
                  start_options.mounts),
-      processes(files, environment.timers),
+      processes(files, environment.timers, start_options.first_process),
       tasks_(environment.executor) {}
 
 Task<bool> System::wait(Thread* thread, Instant deadline) {
