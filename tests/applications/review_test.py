@@ -84,7 +84,7 @@ class Runs(InFolder):
         self.assertEqual((0, self.audit()[1]), (counts["dropped"], counts["waiting"]))
 
     def test_results_without_ids_are_not_measured(self):
-        result = self.play(2, "anonymous", "--set", "clients[id=audit].command=true", errors=[REFUSAL], expect={"dropped_max": 0})
+        result = self.play(2, "anonymous", errors=[REFUSAL], expect={"dropped_max": 0})
         counts, = result["account"]["app"]["inputs"]
         self.assertEqual([None] * 3, [counts[key] for key in ("done", "repeated", "dropped")])
 

@@ -127,9 +127,9 @@ class Examination {
     for (const CheckEnd& check : healthy_.checks)
       if (!check.has_passed)
         return fmt::format(
-            "the check {}; last output: {}",
+            "the check {}{}{}",
             check.exit < 0 ? "does not end" : fmt::format("ends with exit code {}", check.exit),
-            check.output);
+            check.output.empty() ? "" : "; last output: ", check.output);
     return {};
   }
 

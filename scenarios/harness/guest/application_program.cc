@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/guest/application_program.h"
 
+#include <csignal>
 #include <cstdlib>
 #include <sstream>
 #include <utility>
@@ -24,10 +25,17 @@ namespace {
 
 // If it is set, drivers are measured like the programs of users, to test that measurement.
 constexpr const char* kWireOnlyVariable = "FAULTLINE_WIRE_ONLY";
+constexpr Duration kGracePeriod = seconds(30);  // as in Kubernetes
 constexpr int kTerminated = 128 + 15;
 constexpr uint64_t kProgram = 0;  // the process itself; its Kafka clients are numbered from 1
 
 bool is_driver(const Client& client) { return client.type != ClientType::kApplication; }
+
+// Returns whether the program may start, or restart, after the end of the workload.
+bool outlives_workload(const Client& client) {
+  return is_driver(client) ? client.type != ClientType::kProducer
+                           : client.is_service || client.is_at_end;
+}
 
 Duration delivery_timeout_of(const Client& client) {
   return client.type == ClientType::kProducer
@@ -81,7 +89,9 @@ class ApplicationObserver final : public guest::GuestObserver {
   bool is_halted() const override { return effects_.is_halted(); }
   bool ended(int exit_code) override {
     tap_.end();
-    life_.has_ended = (exit_code == 0 && !client_.is_service) || life_.has_to_end;
+    const bool is_stopped_by_fault = time_.is_over() && !time_.is_due();
+    life_.has_ended =
+        (exit_code == 0 && !client_.is_service && !is_stopped_by_fault) || life_.has_to_end;
     // Like a built-in client, a driver ends for good only at its stop time or with an error.
     const bool is_interrupted =
         is_driver(client_) && !time_.is_due() && (exit_code == 0 || exit_code == kTerminated);
@@ -115,10 +125,9 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
       : FolderDisk(env, life.cluster->disk, /*can_fail=*/true),
         life_(life),
         time_(env, client, signals.begin,
-              is_driver(client) && client.type != ClientType::kProducer ? nullptr
-                                                                        : &signals.workload_end),
+              outlives_workload(client) ? nullptr : &signals.workload_end),
         has_stop_(client.stop.has_value() || client.type == ClientType::kProducer),
-        clock_(env.clock),
+        env_(env),
         client_(client),
         signals_(signals),
         scope_(env.executor) {
@@ -150,6 +159,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   void request_stop() override {
     time_.request_stop();
     guest_->request_stop();
+    if (client_.is_service) scope_.spawn(kill_after_grace());
   }
 
  private:
@@ -157,11 +167,16 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   void synced(const std::string& path) override { life_.files->sync(path); }
   void write_back() override { life_.files->write_back(); }
 
+  Task<void> kill_after_grace() {
+    const Result<void> slept = co_await env_.sleep(kGracePeriod);
+    if (slept) guest::signal_guest(*guest_, SIGKILL);
+  }
+
   Task<void> stop_in_time() {
     // With episodes, the end of the workload moves.
     while (!time_.is_over()) {
       const Instant next =
-          client_.stop ? time_.stop() : std::min(time_.stop(), clock_.now() + seconds(1));
+          client_.stop ? time_.stop() : std::min(time_.stop(), env_.clock.now() + seconds(1));
       const Result<void> slept = co_await time_.sleep_until(next);
       if (!slept) co_return;
     }
@@ -171,7 +186,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   const ApplicationLife& life_;
   WorkingTime time_;
   const bool has_stop_;
-  Clock& clock_;
+  Env& env_;
   const Client& client_;
   RunSignals& signals_;
   std::unique_ptr<sim::Program> guest_;

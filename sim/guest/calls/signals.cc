@@ -82,7 +82,7 @@ bool send_signal(Process& process, Thread* thread, int signal) {
   if (thread == nullptr && deliver_to_file(process, signal)) return true;
   Thread& to = thread != nullptr ? *thread : receiver_of(process, signal);
   const bool ends_wait =
-      to.alarm.is_asleep() && (has(to.awaited, signal) || interrupts(sets_of(to), signal));
+      to.is_waiting && (has(to.awaited, signal) || interrupts(sets_of(to), signal));
   syscall(SYS_tgkill, process.real, to.real, signal);
   if (!ends_wait) return true;
   to.is_interrupted = true;

@@ -27,7 +27,9 @@ System::System(Env& environment, const Options& start_options, Tracer& holder,
       tasks_(environment.executor) {}
 
 Task<bool> System::wait(Thread* thread, Instant deadline) {
+  thread->is_waiting = true;
   const Result<void> slept = co_await thread->alarm.sleep_until(deadline);
+  thread->is_waiting = false;
   const bool is_interrupted = std::exchange(thread->is_interrupted, false);
   co_return slept && !is_interrupted && !thread->process.end_status;
 }

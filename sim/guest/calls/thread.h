@@ -73,7 +73,8 @@ struct Thread {
   PollCounts looks{};
   Fruitless fruitless{};
   Scheduling scheduling{};
-  Alarm alarm;  // wakes the thread when it waits
+  Alarm alarm;              // wakes the thread when it waits
+  bool is_waiting = false;  // also if its alarm has rung and it has not run since
   bool waits_for_change = false;
   bool is_interrupted = false;               // a signal arrived during its wait
   uint64_t awaited = 0;                      // signals that it waits for (sigwait)

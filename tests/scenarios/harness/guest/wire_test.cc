@@ -26,6 +26,7 @@
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/messages/sync_group.h"
 #include "broker/wire/messages/txn_offset_commit.h"
+#include "scenarios/harness/guest/record_ids.h"
 #include "scenarios/harness/guest/wire_commits.h"
 #include "scenarios/harness/guest/wire_group.h"
 #include "scenarios/harness/guest/wire_reads.h"
@@ -126,6 +127,28 @@ class Witnesses : public ::testing::Test {
  private:
   int32_t last_ = 0;
 };
+
+TEST(RecordIds, a_result_has_the_id_of_its_input_and_of_no_other) {
+  const std::vector<std::string> writers{"web", "other-web"};
+  const auto follows = [&](std::string_view input, std::string_view result) {
+    return std::ranges::count(ids_in(result, writers), ids_in(input, writers).at(0)) > 0;
+  };
+  EXPECT_TRUE(follows("web:5:17......", "billed-WEB:5:17"));
+  EXPECT_FALSE(follows("web:5:17......", "web:5:170 other-web:5:17"));
+  EXPECT_TRUE(follows(R"({"id": 4, "order": 1357000012})",
+                      "\x14"
+                      "13570000122"));
+  EXPECT_TRUE(follows(R"({"user_id": 3, "id": 17})", R"({"log": "{\"id\":17}"})"));
+  EXPECT_FALSE(follows(R"({"id": 17})", R"({"invoice_id": 17, "id": 170, "paid": 17})"));
+  EXPECT_TRUE(follows(R"({"id": "a-17"})", R"({"orderId" : "a-17"})"));
+  EXPECT_TRUE(
+      follows("123e4567-e89b-12d3-a456-426614174000,5", "ok 123E4567-E89B-12D3-A456-426614174000"));
+  const std::string all =
+      R"({"id":"web:1:2","a_id":1357000000} 123e4567-e89b-12d3-a456-426614174000)";
+  for (size_t cut = 0; cut < all.size(); ++cut)
+    EXPECT_LE(ids_in(std::string_view(all).substr(0, cut), writers).size(), 5U);
+  EXPECT_TRUE(ids_in("12:30:45 paid 1357", writers).empty());
+}
 
 TEST_F(Witnesses, a_retry_is_the_same_send) {
   const Slice batch = batch_of({"one", "two"}, 7, 0);
