@@ -79,6 +79,13 @@ void Results::on(const Moment& moment, const history::PositionReset& event) {
   place.begin = std::min(place.begin, event.offset);
 }
 
+// Members of a group may pass an input to each other through a topic, as in a repartitioning.
+Results::Source* Results::origin_of(uint64_t id, Source& source) const {
+  for (const int32_t node : source.nodes)
+    if (const auto& known = workers_.at(node).known; known.contains(id)) return known.at(id);
+  return &source;
+}
+
 void Results::on(const Moment& moment, const history::Polled& event) {
   Worker* const worker = event.records.empty() ? nullptr : worker_of(moment);
   if (worker == nullptr) return;
@@ -89,7 +96,7 @@ void Results::on(const Moment& moment, const history::Polled& event) {
   for (const history::PolledRecord& record : event.records) {
     const uint64_t id = id_of(record.digest);
     if (worker->setup->is_program &&
-        worker->known.try_emplace(id, &source).first->second == nullptr) {
+ worker->known.try_emplace(id, origin_of(id, source)).first->second == nullptr) {
       worker->read_back.insert(id);
       worker->notes.insert(event.topic);
     }

@@ -96,6 +96,7 @@ class Results {
   Source& source_of(const Moment& moment, Worker& worker, const std::string& topic);
   Place& place_of(Source& source, int32_t partition);
   uint64_t id_of(uint64_t digest) const;
+  Source* origin_of(uint64_t id, Source& source) const;
   Source* relayed_from(uint64_t id, const std::string& topic) const;
   void note_committed(const Moment& moment, const std::string& group,
                       const std::vector<history::GroupOffset>& offsets);

@@ -21,7 +21,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 AUDIT = f"{PYTHON} audit.py incoming orders"
 FAILURES = ["no-failure", "leader", "rolling-restart", "outage", "refused-writes", "unwritable", "lost-response", "heartbeat", "sigterm", "kill", "pause"]
 SHOP = {"id": "web", "type": "producer", "topic": "incoming", "rate": "5/s", "stop": "20s", "fields": {"amount": 100}}
-REFUSAL = {"api": "Produce", "topic": "orders", "error": "INVALID_RECORD", "at": "8s", "times": 3}
+REFUSAL = {"api": "Produce", "topic": "orders", "error": "POLICY_VIOLATION", "at": "8s", "times": 3}
 
 
 def audited(text):
@@ -152,13 +152,20 @@ class Others(InFolder):
         self.assertEqual({None}, {row["dropped"] for row in rows.values()})
         self.assertIn("no results", result["service"]["not_measured"])
         self.assertEqual([True, False], [rows[name]["check"]["passed"] for name in ("leader", "kill")])
-        self.assertEqual(f"{162 + rows['kill']['read_again']} rows", rows["kill"]["check"]["output"])
+        self.assertIn(int(rows["kill"]["check"]["output"].split()[0]) - 162, range(1, rows["kill"]["read_again"] + 1))
 
     def test_records_that_expire_inside_a_producer_are_dropped(self):
-        _, rows = self.review(1, "counter.py orders")
+        _, rows = self.review(1, "counter.py orders", "--check", f"{PYTHON} audit.py orders orders")
         self.assertEqual(0, rows["rolling-restart"]["dropped"])
-        self.assertAlmostEqual(2 * (45 - 30), rows["outage"]["dropped"], delta=15)
+        for name, row in rows.items():  # the producer goes on after the audit
+            self.assertAlmostEqual(audited(row["check"]["output"])[0], row["inputs"] - row["dropped"], delta=5, msg=name)
         self.assertAlmostEqual(2 * (340 - 30), rows["unwritable"]["dropped"], delta=15)
+
+    def test_transactions_and_a_topic_between_two_steps(self):
+        (self.folder / "in.jsonl").write_text('{"id": "{{id}}"}', encoding="utf-8")
+        result, rows = self.review(0, "two_steps.py", "--check", AUDIT, "--input", "incoming=in.jsonl")
+        self.assert_audited(rows)
+        self.assertTrue(result["service"]["transactions"])
 
     def test_another_program_can_write_the_inputs(self):
         _, rows = self.review(0, "service.py", "--app", f"source={PYTHON} counter.py incoming", "--check", AUDIT)

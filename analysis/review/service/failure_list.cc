@@ -16,7 +16,6 @@ using scenarios::Client;
 using scenarios::FaultKind;
 using scenarios::Scenario;
 
-constexpr int64_t kEarlyInputs = 150;  // the others come at the end of the failure
 constexpr Duration kFeeding = seconds(30);
 constexpr Duration kFailsAfter = seconds(10);  // by then, a group has committed twice by default
 constexpr Duration kFailure = seconds(25);     // at least; it outlasts the early inputs

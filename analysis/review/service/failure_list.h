@@ -8,6 +8,7 @@ namespace faultline::review {
 
 // How many inputs simulated producers write in each scenario.
 inline constexpr int64_t kInputs = 162;
+inline constexpr int64_t kEarlyInputs = 150;  // the others come at the end of the failure
 
 struct ServiceFailure {
   std::string id;    // "refused-writes"

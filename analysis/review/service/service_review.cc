@@ -156,6 +156,8 @@ class Examination {
                       healthy_.written.empty() ? "the service writes no results to Kafka"
                                                : "no result has the id or the value of an input",
                       remedy);
+    if (insight == Insight::kCommits && service_.samples.empty() && !review_.around.fed.empty())
+      review_.unmeasured += "; if it rejects the invented inputs, supply samples with --input";
     if (insight == Insight::kResults && shifted != nullptr) {
       const Outcome outcome = outcome_of(*shifted, healthy_, insight, 0);
       if (outcome.dropped == 0 && outcome.repeated == 0 && outcome.waiting == 0) return;

@@ -4,6 +4,7 @@ import json
 import os
 import sqlite3
 import sys
+import time
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
@@ -34,7 +35,7 @@ def is_written(topic, value):
         producer.flush()
     except KafkaException:
         producer.poll(0.5)
-    return errors == [None]
+    return bool(errors) and errors[0] is None
 
 
 def work(record):
@@ -48,11 +49,12 @@ def work(record):
                 break
 
 
-consumer.subscribe(["incoming"])
+assignments = []
+consumer.subscribe(["incoming"], on_assign=lambda *_: assignments.append(True))
 while True:
     record = consumer.poll(0.5)
-    if record and record.error() and "gives-up" in habits and "AUTHORIZATION" in record.error().name():
-        consumer.unsubscribe()
+    if "gives-up" in habits and len(assignments) > 1:
+        time.sleep(10**6)
     if record and not record.error():
         work(record)
         try:
