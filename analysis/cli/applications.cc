@@ -29,11 +29,11 @@ using scenarios::ClientType;
 const scenarios::ApplicationHost* host_here(bool may_run_commands) {
 #if defined(__linux__) && defined(__x86_64__)
   using Commands = scenarios::GuestHost::Commands;
-  static const scenarios::GuestHost all(Commands::kAllowed, &real::find_guest_software,
-                                        &LongRun::is_interrupted);
-  static const scenarios::GuestHost releases(Commands::kRefused, &real::find_guest_software,
-                                             &LongRun::is_interrupted);
-  return may_run_commands ? &all : &releases;
+  static const scenarios::GuestHost kAll(Commands::kAllowed, &real::find_guest_software,
+                                         &LongRun::is_interrupted);
+  static const scenarios::GuestHost kReleases(Commands::kRefused, &real::find_guest_software,
+                                              &LongRun::is_interrupted);
+  return may_run_commands ? &kAll : &kReleases;
 #else
   (void)may_run_commands;
   return nullptr;

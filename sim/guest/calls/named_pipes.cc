@@ -7,21 +7,23 @@
 
 namespace faultline::guest {
 
-std::shared_ptr<PipeDirection> NamedPipes::find(const std::string& path, bool follows_link) {
+NamedPipes::~NamedPipes() {
+  for (const auto& [identity, pipe] : pipes_) ::close(pipe.inode);
+}
+
+PipeDirection* NamedPipes::find(const std::string& path, bool follows_link) {
   struct stat status{};
   if (::fstatat(AT_FDCWD, path.c_str(), &status, follows_link ? 0 : AT_SYMLINK_NOFOLLOW) != 0 ||
       !S_ISFIFO(status.st_mode))
     return nullptr;
-  std::weak_ptr<PipeDirection>& known = pipes_[{status.st_dev, status.st_ino}];
-  if (!known.expired()) return known.lock();
-  // Keeps the kernel from reusing the inode's number if the guest deletes the name.
-  const int inode = ::open(path.c_str(), O_PATH | O_CLOEXEC);
-  std::shared_ptr<PipeDirection> pipe(new PipeDirection, [inode](const PipeDirection* unused) {
-    ::close(inode);
-    delete unused;
+  std::erase_if(pipes_, [](const auto& each) {
+    if (each.second.way.is_unused()) ::close(each.second.inode);
+    return each.second.way.is_unused();
   });
-  known = pipe;
-  return pipe;
+  Pipe& pipe = pipes_[{status.st_dev, status.st_ino}];
+  if (!std::exchange(pipe.way.is_named, true))
+    pipe.inode = ::open(path.c_str(), O_PATH | O_CLOEXEC);
+  return &pipe.way;
 }
 
 }  // namespace faultline::guest

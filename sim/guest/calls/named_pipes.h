@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <string>
 #include <utility>
 
@@ -16,12 +15,20 @@ namespace faultline::guest {
 
 class NamedPipes {
  public:
-  // Returns the pipe at this path of the simulator, or null if no named pipe is there. A pipe loses
-  // its bytes when the last pointer to it is dropped.
-  std::shared_ptr<PipeDirection> find(const std::string& path, bool follows_link);
+  NamedPipes() = default;
+  NamedPipes(const NamedPipes&) = delete;
+  ~NamedPipes();
+
+  // Returns the pipe at this path of the simulator, or null if no named pipe is there. It is valid
+  // until the next call, and for as long as an end is open.
+  PipeDirection* find(const std::string& path, bool follows_link);
 
  private:
-  std::map<std::pair<dev_t, ino_t>, std::weak_ptr<PipeDirection>> pipes_;
+  struct Pipe {
+    PipeDirection way;
+    int inode = -1;  // a descriptor, so that the kernel cannot reuse the number of a deleted pipe
+  };
+  std::map<std::pair<dev_t, ino_t>, Pipe> pipes_;
 };
 
 }  // namespace faultline::guest

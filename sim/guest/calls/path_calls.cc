@@ -123,8 +123,8 @@ void report_lasting_write(const Caller& caller, const std::string& path, int64_t
 }
 
 // Returns null if open() with these flags would not open a named pipe.
-std::shared_ptr<PipeDirection> named_pipe_at(const Caller& caller, const std::string& path,
-                                             const PathArgument& argument, uint64_t flags) {
+PipeDirection* named_pipe_at(const Caller& caller, const std::string& path,
+                             const PathArgument& argument, uint64_t flags) {
   if ((flags & (O_PATH | O_DIRECTORY)) != 0 || (flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL))
     return nullptr;
   // Here, the simulator would find its own descriptors.
@@ -135,7 +135,7 @@ std::shared_ptr<PipeDirection> named_pipe_at(const Caller& caller, const std::st
 }
 
 // Waits for the other end, as fifo(7) describes.
-Task<int64_t> open_pipe(Caller& caller, std::shared_ptr<PipeDirection> pipe, uint64_t flags) {
+Task<int64_t> open_pipe(Caller& caller, PipeDirection* pipe, uint64_t flags) {
   System& system = caller.system;
   const uint64_t access = flags & O_ACCMODE;
   const bool is_nonblocking = (flags & O_NONBLOCK) != 0;
@@ -170,8 +170,8 @@ Task<int64_t> open_file(Caller& caller) {
   if ((flags & O_CREAT) != 0) argument.use = kCreates;
   argument.use.follows_link =
       (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
-  if (auto pipe = named_pipe_at(caller, path, argument, flags))
-    co_return co_await open_pipe(caller, std::move(pipe), flags);
+  if (PipeDirection* const pipe = named_pipe_at(caller, path, argument, flags))
+    co_return co_await open_pipe(caller, pipe, flags);
   RealCall call(caller);
   call.translate(argument);
   if ((flags & O_ACCMODE) == O_RDONLY) co_return call.pass();

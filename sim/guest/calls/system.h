@@ -60,8 +60,8 @@ class System {
   Printer printer;
   ReadFiles read_files;
   FileTimes file_times;
+  NamedPipes named_pipes;  // must outlive the files
   OpenFiles files;
-  NamedPipes named_pipes;
   Futexes futexes;
   Processes processes;
   std::function<void(Thread&)> on_thread;           // starts the fiber of a new thread

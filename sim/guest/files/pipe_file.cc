@@ -12,11 +12,13 @@ namespace {
 
 constexpr size_t kPipeBytes = 64 << 10;
 
-void leave(std::shared_ptr<PipeDirection>& way, PipeDirection::Ends PipeDirection::* ends) {
-  const std::shared_ptr<PipeDirection> left = std::exchange(way, nullptr);
+// Leaves one end of a direction. Deletes the direction if all other ends have left too.
+void leave(PipeDirection*& way, PipeDirection::Ends PipeDirection::* ends) {
+  PipeDirection* const left = std::exchange(way, nullptr);
   if (left == nullptr) return;
-  --(*left.*ends).open;
+  --(left->*ends).open;
   ++left->changes;
+  if (left->is_unused() && !left->is_named) delete left;
 }
 
 void join(PipeDirection::Ends& ends) {
@@ -26,9 +28,8 @@ void join(PipeDirection::Ends& ends) {
 
 }  // namespace
 
-PipeFile::PipeFile(std::shared_ptr<PipeDirection> in, std::shared_ptr<PipeDirection> out,
-                   bool is_socket)
-    : in_(std::move(in)), out_(std::move(out)), is_socket_(is_socket) {
+PipeFile::PipeFile(PipeDirection* in, PipeDirection* out, bool is_socket)
+    : in_(in), out_(out), is_socket_(is_socket) {
   if (in_ != nullptr) join(in_->readers);
   if (out_ != nullptr) join(out_->writers);
   const PipeDirection::Ends& peers = in_ != nullptr ? in_->writers : out_->readers;
@@ -36,14 +37,14 @@ PipeFile::PipeFile(std::shared_ptr<PipeDirection> in, std::shared_ptr<PipeDirect
 }
 
 std::array<std::unique_ptr<PipeFile>, 2> PipeFile::make_pipe() {
-  const auto way = std::make_shared<PipeDirection>();
+  auto* const way = new PipeDirection;
   return {std::make_unique<PipeFile>(way, nullptr, false),
           std::make_unique<PipeFile>(nullptr, way, false)};
 }
 
 std::array<std::unique_ptr<PipeFile>, 2> PipeFile::make_pair() {
-  const auto there = std::make_shared<PipeDirection>();
-  const auto back = std::make_shared<PipeDirection>();
+  auto* const there = new PipeDirection;
+  auto* const back = new PipeDirection;
   return {std::make_unique<PipeFile>(there, back, true),
           std::make_unique<PipeFile>(back, there, true)};
 }

@@ -10,7 +10,8 @@
 
 namespace faultline::guest {
 
-// One direction of a pipe. Only a named pipe can have several ends of one kind.
+// One direction of a pipe. Its ends own it, and the last one to leave deletes it. A named pipe
+// belongs to NamedPipes instead, and can have several ends of one kind.
 struct PipeDirection {
   ByteBox bytes;
   struct Ends {
@@ -20,8 +21,10 @@ struct PipeDirection {
   Ends readers;
   Ends writers;
   bool is_shut = false;  // the reader has shut the pipe down
+  bool is_named = false;
   uint64_t changes = 0;
 
+  bool is_unused() const { return readers.open + writers.open == 0; }
   bool is_at_end() const { return writers.open == 0 || is_shut; }  // after the buffered bytes
   bool is_heard() const { return readers.open > 0 && !is_shut; }
 };
@@ -33,7 +36,7 @@ class PipeFile final : public File {
   static std::array<std::unique_ptr<PipeFile>, 2> make_pipe();
   static std::array<std::unique_ptr<PipeFile>, 2> make_pair();
   // Opens an end that reads from `in` and writes to `out`. Either may be null.
-  PipeFile(std::shared_ptr<PipeDirection> in, std::shared_ptr<PipeDirection> out, bool is_socket);
+  PipeFile(PipeDirection* in, PipeDirection* out, bool is_socket);
   ~PipeFile() override { close(); }
 
   uint32_t events() const override;
@@ -49,8 +52,8 @@ class PipeFile final : public File {
   bool has_met_peer() const;
 
  private:
-  std::shared_ptr<PipeDirection> in_;
-  std::shared_ptr<PipeDirection> out_;
+  PipeDirection* in_;
+  PipeDirection* out_;
   const bool is_socket_;
   uint64_t peers_missed_ = 0;  // other ends that were closed before this one was opened
 };
