@@ -36,7 +36,8 @@ class Findings(unittest.TestCase):
     def test_forgotten_batches_of_the_java_client(self):
         app = ("shop=java -cp 'build/clients/kafka-tools/*' org.apache.kafka.tools.ProducerPerformance "
                "--topic orders --num-records 40 --record-size 20 --throughput 5 --bootstrap-server b1:9092")
-        self.shows(play("forgotten-batches", "--app", app), "40 acked", "45 read, 0 skipped;")
+        stop = "faults.timeline[1].at=4100ms"  # midway between the fifth unanswered batch and the next record
+        self.shows(play("forgotten-batches", "--app", app, "--set", stop), "40 acked", "45 read, 0 skipped;")
 
     def test_late_completion(self):
         text = play("late-completion")
