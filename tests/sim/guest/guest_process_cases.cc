@@ -197,8 +197,11 @@ void killed_threads() {
 }
 
 void named_pipes() {
-  std::string folder = "/tmp/guest-pipes-XXXXXX";
-  const std::string path = std::string(mkdtemp(folder.data())) + "/pipe";
+  // The inode gives a name that no other run has. mkdtemp() would make a varying number of calls,
+  // because it derives its names from an address on the stack.
+  struct stat unique{};
+  fstat(open("/tmp", O_TMPFILE | O_RDWR, 0600), &unique);
+  const std::string path = "/tmp/guest-pipe-" + std::to_string(unique.st_ino);
   const auto open_as = [&](int flags) { return open(path.c_str(), flags, 0600); };
   const auto events = [](int file) {
     pollfd polled{file, POLLIN, 0};
@@ -241,7 +244,6 @@ void named_pipes() {
   mkfifo(path.c_str(), 0600);
   say("another pipe", open_as(O_WRONLY | O_NONBLOCK) < 0 && errno == ENXIO);
   unlink(path.c_str());
-  rmdir(folder.c_str());
 }
 
 void watches() {
