@@ -96,7 +96,7 @@ void Results::on(const Moment& moment, const history::Polled& event) {
   for (const history::PolledRecord& record : event.records) {
     const uint64_t id = id_of(record.digest);
     if (worker->setup->is_program &&
- worker->known.try_emplace(id, origin_of(id, source)).first->second == nullptr) {
+        worker->known.try_emplace(id, origin_of(id, source)).first->second == nullptr) {
       worker->read_back.insert(id);
       worker->notes.insert(event.topic);
     }

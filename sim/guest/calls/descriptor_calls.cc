@@ -89,6 +89,8 @@ int64_t add_watch(Caller& caller) {
       caller.place_of(caller.memory().text(caller.arg(1)), AT_FDCWD), error);
   if (error) return -error.value();
   caller.system.refuse("inotify", "changes of files are never reported: poll for them");
+  // As at the limit of watches, after which programs such as tail poll the file.
+  if (!std::filesystem::is_directory(path, error)) return -ENOSPC;
   return file->add(path);
 }
 

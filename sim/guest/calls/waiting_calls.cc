@@ -13,6 +13,7 @@
 #include <time.h>
 
 #include "sim/guest/calls/caller.h"
+#include "sim/guest/calls/signals.h"
 #include "sim/guest/files/event_set.h"
 
 namespace faultline::guest {
@@ -155,17 +156,44 @@ Task<int64_t> wait_for_set_ns(Caller& caller) {
       caller, caller.system.clock.deadline(caller.memory(), caller.arg(3), false, CLOCK_MONOTONIC));
 }
 
+// Waits with the signal mask at this address, if it is not 0. If that lets a signal through,
+// sigsuspend() returns at once, and makes the kernel run the handler under the same mask.
+Task<int64_t> under_mask(Caller& caller, uint64_t address, Task<int64_t> (*wait)(Caller&)) {
+  if (address == 0) co_return co_await wait(caller);
+  Thread& thread = caller.thread;
+  const auto mask = caller.memory().get<uint64_t>(address);
+  if (!has_pending(thread, ~mask)) {
+    thread.suspended_with = mask;
+    const int64_t result = co_await wait(caller);
+    thread.suspended_with.reset();
+    if (result != -EINTR || thread.process.end_status || !has_pending(thread, ~mask))
+      co_return result;
+  }
+  caller.perform({SYS_rt_sigsuspend, {address, sizeof mask}});
+  co_return -EINTR;
+}
+
+template <size_t Argument, Task<int64_t> (*Wait)(Caller&)>
+Task<int64_t> masked(Caller& caller) {
+  return caller.arg(Argument) == 0 ? Wait(caller) : under_mask(caller, caller.arg(Argument), Wait);
+}
+// Its last argument points to the address and the size of the mask.
+Task<int64_t> select_masked(Caller& caller) {
+  return under_mask(caller, caller.arg(5) == 0 ? 0 : caller.memory().get<uint64_t>(caller.arg(5)),
+                    &select_ns);
+}
+
 constexpr AnsweredCall kWaitingCalls[] = {
     {SYS_poll, "poll", Held::kAlways, nullptr, &poll_ms},
-    {SYS_ppoll, "ppoll", Held::kAlways, nullptr, &poll_ns},
+    {SYS_ppoll, "ppoll", Held::kAlways, nullptr, &masked<3, &poll_ns>},
     {SYS_select, "select", Held::kAlways, nullptr, &select_us},
-    {SYS_pselect6, "pselect6", Held::kAlways, nullptr, &select_ns},
+    {SYS_pselect6, "pselect6", Held::kAlways, nullptr, &select_masked},
     {SYS_epoll_create, "epoll_create", Held::kAlways, &make_set},
     {SYS_epoll_create1, "epoll_create1", Held::kAlways, &make_set},
     {SYS_epoll_ctl, "epoll_ctl", Held::kAlways, &change_set},
     {SYS_epoll_wait, "epoll_wait", Held::kAlways, nullptr, &wait_for_set_ms},
-    {SYS_epoll_pwait, "epoll_pwait", Held::kAlways, nullptr, &wait_for_set_ms},
-    {SYS_epoll_pwait2, "epoll_pwait2", Held::kAlways, nullptr, &wait_for_set_ns},
+    {SYS_epoll_pwait, "epoll_pwait", Held::kAlways, nullptr, &masked<4, &wait_for_set_ms>},
+    {SYS_epoll_pwait2, "epoll_pwait2", Held::kAlways, nullptr, &masked<4, &wait_for_set_ns>},
 };
 
 }  // namespace

@@ -10,7 +10,9 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/epoll.h>
 #include <sys/inotify.h>
+#include <sys/select.h>
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -133,6 +135,23 @@ void interrupts() {
   say("by signal", WTERMSIG(status));
   raise(SIGALRM);
   say("signals", signals);
+
+  sigset_t alarm;
+  sigset_t before;
+  sigemptyset(&alarm);
+  sigaddset(&alarm, SIGALRM);
+  sigprocmask(SIG_BLOCK, &alarm, &before);
+  const timespec second{.tv_sec = 1, .tv_nsec = 0};
+  setitimer(ITIMER_REAL, &soon, nullptr);
+  say("pselect", pselect(0, nullptr, nullptr, nullptr, &second, &before) < 0 && errno == EINTR);
+  raise(SIGALRM);
+  say("signals", signals);
+  say("ppoll", ppoll(nullptr, 0, &second, &before) < 0 && errno == EINTR);
+  setitimer(ITIMER_REAL, &soon, nullptr);
+  epoll_event event{};
+  say("epoll_pwait", epoll_pwait(epoll_create1(0), &event, 1, 1000, &before) < 0 && errno == EINTR);
+  raise(SIGALRM);
+  say("blocked again", signals);
 }
 
 // Waits for signals as daemons do.
