@@ -81,6 +81,9 @@ bool send_signal(Process& process, Thread* thread, int signal) {
   if (signal <= 0) return true;  // signal 0 only checks whether the process exists
   if (thread == nullptr && deliver_to_file(process, signal)) return true;
   Thread& to = thread != nullptr ? *thread : receiver_of(process, signal);
+  const bool would_stop =
+      signal == SIGSTOP || signal == SIGTSTP || signal == SIGTTIN || signal == SIGTTOU;
+  if (would_stop && !has(to.awaited | sets_of(to).caught, signal)) return true;
   const bool ends_wait =
       to.is_waiting && (has(to.awaited, signal) || interrupts(sets_of(to), signal));
   syscall(SYS_tgkill, process.real, to.real, signal);

@@ -130,12 +130,10 @@ bool Tracer::wait_for(pid_t thread, int& status, bool has_just_begun,
   return stuck_.empty();
 }
 
-// Returns the signal to deliver to the thread, or 0. Drops signals that stop a thread, because
-// nothing could resume it.
+// Returns the signal to deliver to the thread, or 0. Drops SIGSTOP, because nothing could resume
+// the thread. The other signals that stop one are sent only to handlers (calls/signals.cc).
 int Tracer::signal_for(pid_t thread, int signal) {
-  const bool is_stop = signal == SIGSTOP || signal == SIGTSTP || signal == SIGTTIN ||
-                       signal == SIGTTOU || signal == SIGTRAP || signal == kCallEnd;
-  if (is_stop) return 0;
+  if (signal == SIGSTOP || signal == SIGTRAP || signal == kCallEnd) return 0;
   if (const auto call = interrupted_.extract(thread)) {
     user_regs_struct registers = registers_of(thread);
     registers.orig_rax = static_cast<uint64_t>(call.mapped());

@@ -152,6 +152,9 @@ void interrupts() {
   say("epoll_pwait", epoll_pwait(epoll_create1(0), &event, 1, 1000, &before) < 0 && errno == EINTR);
   raise(SIGALRM);
   say("blocked again", signals);
+  sigaction(SIGTTIN, &action, nullptr);
+  raise(SIGTTIN);
+  say("with a handler, it does not stop", signals);
 }
 
 // Waits for signals as daemons do.
