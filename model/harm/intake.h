@@ -37,7 +37,7 @@ struct Intake {
   std::string group{};  // empty: the client reads alone
   std::string topic{};
   uint64_t inputs = 0;   // each is done, dropped or waiting
-  uint64_t done = 0;     // with a result in any topic
+  uint64_t done = 0;     // with a result, also in each topic to which most inputs fan out
   uint64_t dropped = 0;  // without one, although the reader has passed it
   uint64_t waiting = 0;
   uint64_t repeated = 0;     // of `done`: with several results in one topic

@@ -30,6 +30,7 @@ class Results::Count {
       if (place != source_.places.end() || !source_.group.empty())
         add_inputs(place == source_.places.end() ? unread : place->second, wanted[log->number]);
     }
+    find_due_topics();
     for (auto& [id, tally] : tallies_) {
       judge(tally);
       if (keeps_each && tally.input.copies > 0) intake_.each.push_back(std::move(tally.input));
@@ -85,11 +86,27 @@ class Results::Count {
     }
   }
 
+  // A router has each result in one of its topics. But if most inputs have a result in a topic
+  // besides another one, all need it.
+  void find_due_topics() {
+    std::map<std::string, size_t> shared;
+    size_t with_results = 0;
+    for (const auto& [id, tally] : tallies_) {
+      with_results += tally.input.results.empty() ? 0 : 1;
+      for (const auto& [topic, count] : tally.input.results)
+        shared[topic] += tally.input.results.size() > 1 ? 1 : 0;
+    }
+    for (const auto& [topic, count] : shared)
+      if (count * 2 > with_results) due_topics_.push_back(topic);
+  }
+
   void judge(Tally& tally) {
     FollowedInput& input = tally.input;
     const uint32_t results = input.result_count();
     if (input.copies == 0 && results > 0) input.copies = 1;  // it has left the log since
-    const uint32_t done = std::min(input.copies, results);
+    uint32_t done = std::min(input.copies, results);
+    for (const std::string& topic : due_topics_)
+      done = std::min(done, input.results.contains(topic) ? input.results.at(topic) : 0);
     const uint32_t waiting = std::min(input.copies - done, input.open);
     intake_.inputs += input.copies;
     intake_.waiting += waiting;
@@ -115,6 +132,7 @@ class Results::Count {
   const Source& source_;
   const RecordCounts& records_;
   IndexedMap<uint64_t, Tally> tallies_;  // by id
+  std::vector<std::string> due_topics_;
   Intake intake_;
 };
 
@@ -174,10 +192,12 @@ bool Results::is_catching_up(int64_t now_ns) {
     const Intake intake = Count(*this, *source, records).run(wanted, /*keeps_each=*/true);
     for (const FollowedInput& input : intake.each) {
       // The result of a committed input may still wait inside a library.
-      if (input.acked_ns > first_asked_ns_ || input.result_count() >= input.copies ||
+      const bool is_complete =
+          input.result_count() >= input.copies && input.results.size() == intake.outputs.size();
+      if (input.acked_ns > first_asked_ns_ || is_complete ||
           (!source->is_followed && input.open == 0))
         continue;
-      left += input.open > 0 ? 2 : 1;
+      left += intake.outputs.size() - input.results.size() + (input.open > 0 ? 2 : 1);
       patience_ns =
           std::max(patience_ns, is_service && input.open > 0 ? kServicePatienceNs : kPatienceNs);
     }

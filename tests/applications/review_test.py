@@ -70,6 +70,10 @@ class Runs(InFolder):
         self.play(1, "careless", errors=[REFUSAL], expect={"dropped_max": 2})
         self.play(0, "", errors=[REFUSAL], expect={"dropped_max": 0})
 
+    def test_an_input_needs_a_result_in_each_topic_of_a_fan_out(self):
+        self.assertEqual(3, self.play(1, "fan-out ignores-orders", errors=[REFUSAL], expect={"dropped_max": 0})["harm"]["dropped"])
+        self.assertEqual(3, self.audit()[1])
+
     def test_a_repeat_counts_once_against_its_limit(self):
         kill = {"timeline": [{"at": "12s", "kind": "kill", "node": "app"}]}
         app = self.play(0, "", faults=kill)["account"]["app"]
@@ -78,6 +82,13 @@ class Runs(InFolder):
         self.assertEqual((repeated, repeated), (app["inputs"][0]["repeated"], app["doubled"] + app["sent_again"]))
         self.play(0, "", faults=kill, expect={"duplicates_max": repeated})
         self.play(1, "", faults=kill, expect={"duplicates_max": repeated - 1})
+
+    def test_copies_are_followed_by_their_values_and_notes_are_no_duplicates(self):
+        result = self.play(0, None, "--app", f"web={PYTHON} copier.py source", "--app", f"app={PYTHON} copier.py",
+                           topics={"incoming": {}, "orders": {}, "notes": {}}, faults={"timeline": [{"at": "18s", "kind": "kill", "node": "app"}]})
+        app = result["account"]["app"]
+        self.assertEqual([("incoming", 30, 30, 0)], [(each["topic"], each["done"], each["repeated"], each["dropped"]) for each in app["inputs"]])
+        self.assertEqual(30, app["doubled"] + app["sent_again"])
 
     def test_inputs_of_a_stopped_program_are_waiting(self):
         counts, = self.play(1, "", "--set", "clients[id=app].stop=12s", expect={"waiting_max": 0})["account"]["app"]["inputs"]
@@ -120,7 +131,7 @@ class Relays(InFolder):
         self.assertEqual({162}, {row["inputs"] for row in rows.values()})
         accepted = {each["id"]: each["accepted"] for each in result["findings"]}
         self.assertEqual([False, True, True], [accepted[name] for name in ("refused-writes", "unwritable", "kill")])
-        self.assertFalse(rows["heartbeat"]["recovers"])
+        self.assertFalse(rows["pause"]["recovers"])
         replayed = json.loads(self.faultline(1, *shlex.split(rows["refused-writes"]["replay"])[1:], "--json"))
         self.assertEqual(rows["refused-writes"]["dropped"], replayed["harm"]["dropped"])
         suite = ElementTree.parse(self.folder / "review.xml").getroot()
@@ -166,6 +177,17 @@ class Others(InFolder):
         result, rows = self.review(0, "two_steps.py", "--check", AUDIT, "--input", "incoming=in.jsonl")
         self.assert_audited(rows)
         self.assertTrue(result["service"]["transactions"])
+
+    def test_each_topic_fails_by_itself_and_notes_on_progress_are_left_out(self):
+        result, rows = self.review(1, "service.py fan-out ignores-orders", "--check", AUDIT)
+        self.assertEqual({name: audited(row["check"]["output"])[1] for name, row in rows.items()}, {name: row["dropped"] for name, row in rows.items()})
+        self.assertEqual(("for orders", 3), (rows["refused-writes"]["where"], rows["refused-writes"]["runs"]))
+        self.assertIn("results in progress", result["service"]["not_measured"])
+
+    def test_results_may_come_from_an_outbox(self):
+        _, rows = self.review(1, "service.py database", "--app", f"outbox={PYTHON} outbox.py", "--check", AUDIT)
+        self.assert_audited(rows)
+        self.assertGreater(rows["refused-writes"]["dropped"], 0)
 
     def test_another_program_can_write_the_inputs(self):
         _, rows = self.review(0, "service.py", "--app", f"source={PYTHON} counter.py incoming", "--check", AUDIT)

@@ -23,6 +23,7 @@ constexpr Duration kAllDown = seconds(45);
 constexpr Duration kUnwritable = seconds(340);  // librdkafka gives up after 300 s, Java after 120 s
 constexpr Duration kRecovery = seconds(60);     // for a service without inputs
 constexpr size_t kPlacesMax = 8;
+constexpr size_t kTopicRunsMax = 4;
 constexpr std::string_view kSample = R"({"id": "{{id}}", "amount": 42})";
 
 Client application(const Program& program) {
@@ -132,13 +133,11 @@ class FailureList {
   }
 
   void add_of_requests() {
-    const char* const no_writes = healthy_.written.empty() ? "the service writes nothing" : "";
-    begin("refused-writes", "five writes are refused");
-    fail_writes("TOPIC_AUTHORIZATION_FAILED", 5);
-    finish(no_writes);
+    // After a crash, the service waits for its old session before it writes again.
+    begin("refused-writes", "five writes are refused", kFailure + session() * 2);
+    fail_each_topic("TOPIC_AUTHORIZATION_FAILED", 5);
     begin("unwritable", "the output is unwritable for 340 s", kUnwritable);
-    hold_writes();
-    finish(no_writes);
+    fail_each_topic(passing_error(), 0);
     begin("lost-response", "a response is lost");
     fail_writes("lose_response", 1);
     if (healthy_.written.empty()) add_error("OffsetCommit", "lose_response", 1);
@@ -158,8 +157,7 @@ class FailureList {
     add_fault(FaultKind::kStop, name, seconds(1));
     finish(!around_.reads && healthy_.has_finished ? "the program ends by itself" : "");
     add_kills();
-    const Duration session = healthy_.has_epochs ? seconds(45) : milliseconds(healthy_.session_ms);
-    const Duration pause = session + seconds(15);
+    const Duration pause = session() + seconds(15);
     begin("pause", "one of two instances pauses beyond its session",
           std::max(kFailure, pause + seconds(5)));
     Client second = scenario_.clients.front();
@@ -179,7 +177,7 @@ class FailureList {
     add_fault(FaultKind::kKill, service_.main.name, seconds(1));
     keep(around_.reads ? "just after it has received an input" : "just after it has sent a record");
     if (!healthy_.written.empty() && around_.reads) {
-      hold_writes();
+      fail_writes(passing_error(), 0);
       add_fault(FaultKind::kKill, service_.main.name, kFailure - seconds(12), seconds(12));
       keep("while its writes have waited for 12 s");
     }
@@ -191,6 +189,9 @@ class FailureList {
     }
   }
 
+  Duration session() const {
+    return healthy_.has_epochs ? seconds(45) : milliseconds(healthy_.session_ms);
+  }
   const char* no_group() const {
     return healthy_.groups.empty() ? "the service is in no group" : "";
   }
@@ -222,12 +223,26 @@ class FailureList {
         {.api = api, .error = error, .at = at_, .topic = std::move(topic), .times = times});
   }
   void fail_writes(const char* error, int64_t times) {
-    for (const std::string& topic : healthy_.written)
-      if (!around_.fed.contains(topic)) add_error("Produce", error, times, topic);
+    for (const std::string& topic : healthy_.written) add_error("Produce", error, times, topic);
   }
   // Both errors are retriable. Only a producer with acks=all can get the second.
-  void hold_writes() {
-    fail_writes(healthy_.has_weak_acks ? "KAFKA_STORAGE_ERROR" : "NOT_ENOUGH_REPLICAS", 0);
+  const char* passing_error() const {
+    return healthy_.has_weak_acks ? "KAFKA_STORAGE_ERROR" : "NOT_ENOUGH_REPLICAS";
+  }
+  // Each topic gets its own run, because a crash on one would hide that errors of another are
+  // ignored.
+  void fail_each_topic(const char* error, int64_t times) {
+    ServiceFailure& failure = failures_.back();
+    if (healthy_.written.empty()) failure.why_not = "the service writes nothing";
+    size_t left = healthy_.written.size();
+    for (const std::string& topic : healthy_.written) {
+      add_error("Produce", error, times, topic);
+      if (--left > 0 && failure.scenarios.size() + 1 == kTopicRunsMax) continue;
+      const std::string where =
+          "for " + topic + (scenario_.errors.size() > 1 ? " and other topics" : "");
+      failure.scenarios.emplace_back(healthy_.written.size() > 1 ? where : "", to_json(scenario_));
+      scenario_.errors.clear();
+    }
   }
 
   const Service& service_;

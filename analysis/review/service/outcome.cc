@@ -20,11 +20,13 @@ bool are_uniform(const Inputs& inputs) {
 void compare_results(const FollowedInput& input, const FollowedInput& healthy, Outcome& outcome) {
   uint32_t missing = 0;
   uint32_t surplus = 0;
+  std::set<std::string> lacking;
   for (const auto& [topic, count] : healthy.results) {
     const uint32_t each = std::max(1U, count / healthy.copies);
     const uint32_t due = count * input.copies / healthy.copies;
     const uint32_t got = input.results.contains(topic) ? input.results.at(topic) : 0;
     missing = std::max(missing, (due - std::min(due, got) + each - 1) / each);
+    if (got < due) lacking.insert(topic);
     surplus = std::max(surplus, got - std::min(due, got));
   }
   missing = std::min(missing, input.copies);
@@ -34,6 +36,7 @@ void compare_results(const FollowedInput& input, const FollowedInput& healthy, O
     outcome.diverted += missing;
     return;
   }
+  outcome.lacking.merge(lacking);
   const uint32_t waiting = std::min(missing, input.open);
   outcome.waiting += waiting;
   outcome.dropped = outcome.dropped.value_or(0) + missing - waiting;
@@ -96,6 +99,25 @@ void compare_own_records(const Sighting& seen, const Sighting& healthy, Insight 
 
 bool is_uniform(const Sighting& seen) {
   return std::ranges::all_of(std::views::values(seen.inputs), are_uniform);
+}
+
+std::set<std::string> forget_unsteady(std::span<const Sighting> others, Sighting& healthy) {
+  std::set<std::string> unsteady;
+  for (auto& [source, inputs] : healthy.inputs) {
+    std::map<uint64_t, const FollowedInput*> known;
+    for (const FollowedInput& each : inputs) known[each.digest] = &each;
+    std::set<std::string> moved;
+    for (const Sighting& other : others)
+      if (const auto found = other.inputs.find(source); found != other.inputs.end())
+        for (const FollowedInput& input : found->second)
+          for (const auto& [topic, count] : input.results)
+            if (known.contains(input.digest) && !known[input.digest]->results.contains(topic))
+              moved.insert(topic);
+    for (FollowedInput& input : inputs)
+      for (const std::string& topic : moved)
+        if (input.results.erase(topic) > 0) unsteady.insert(topic);
+  }
+  return unsteady;
 }
 
 Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insight, int64_t end_ns) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 
 #include "analysis/review/service/sighting.h"
 
@@ -30,11 +31,15 @@ struct Outcome {
   std::string crash{};
   int64_t delay_ns = 0;
   std::vector<CheckEnd> checks{};
-  std::set<std::string> topics{};  // of the inputs that were harmed
+  std::set<std::string> topics{};   // of the inputs that were harmed
+  std::set<std::string> lacking{};  // the topics that lack results
 };
 
 // Returns whether all inputs have as many results in each topic.
 bool is_uniform(const Sighting& seen);
+// Removes the results in those topics from `healthy` in which another run has a result of an input
+// that had none there, such as a note after every 25th input. Returns these topics.
+std::set<std::string> forget_unsteady(std::span<const Sighting> others, Sighting& healthy);
 // `end_ns`: when the failure ended.
 Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insight, int64_t end_ns);
 

@@ -21,6 +21,12 @@ bool has_failed_check(const Outcome& outcome) {
   return !std::ranges::all_of(outcome.checks, &CheckEnd::has_passed);
 }
 
+bool has_results(const Sighting& seen) {
+  return !std::ranges::all_of(
+      seen.inputs | std::views::values | std::views::join,
+      [](const check::FollowedInput& input) { return input.results.empty(); });
+}
+
 auto gravity_of(const ServiceRow& row) {
   const Outcome& outcome = row.outcome;
   return std::tuple(row.is_weak, outcome.dropped.value_or(0) + outcome.waiting,
@@ -58,6 +64,7 @@ class Examination {
       return stop(
           "two runs differ, so failures could not be compared or replayed; the service may "
           "change a file that existed before the run, such as its database");
+    unsteady_ = forget_unsteady(seen, healthy_);
     note_insight(is_doubtful ? &seen[1] : nullptr);
     review_.rows.push_back({.id = "no-failure",
                             .text = "nothing fails",
@@ -111,8 +118,12 @@ class Examination {
     for (const auto& [topic, samples] : service_.samples)
       if (topic.empty() ? around.fed.empty() : !around.fed.contains(topic))
         return fmt::format(
-            "--input is unused, because the service reads {} that only Faultline writes{}",
-            topic.empty() ? "no topic" : "no topic " + topic, said);
+            "--input is unused, because {} is fed; the service reads {}",
+            topic.empty()
+                ? "no topic"
+                : "only a topic that the service reads and no program writes, not " + topic + ",",
+            healthy_.fetched.empty() ? "nothing" + said
+                                     : fmt::format("{}", fmt::join(healthy_.fetched, ", ")));
     if (around.reads ? healthy_.reads_ns.empty() : healthy_.last_ack_ns <= 0)
       return fmt::format(
           "it neither reads nor writes a record. It must use $BOOTSTRAP_SERVERS or localhost:9092, "
@@ -135,7 +146,7 @@ class Examination {
 
   void stop(const std::string& why) {
     review_.errors.push_back(
-        fmt::format("{} does not work even if nothing fails: {}", service_.main.name, why));
+        fmt::format("{} cannot be reviewed. Even if nothing fails, {}", service_.main.name, why));
   }
 
   scenarios::Expectation limits() const {
@@ -156,11 +167,18 @@ class Examination {
                       healthy_.written.empty() ? "the service writes no results to Kafka"
                                                : "no result has the id or the value of an input",
                       remedy);
-    if (insight == Insight::kCommits && service_.samples.empty() && !review_.around.fed.empty())
+    if (insight == Insight::kCommits && service_.checks.empty() && service_.samples.empty() &&
+        !review_.around.fed.empty())
       review_.unmeasured += "; if it rejects the invented inputs, supply samples with --input";
     if (insight == Insight::kResults && shifted != nullptr) {
       const Outcome outcome = outcome_of(*shifted, healthy_, insight, 0);
-      if (outcome.dropped == 0 && outcome.repeated == 0 && outcome.waiting == 0) return;
+      if (!unsteady_.empty())
+        review_.unmeasured =
+            fmt::format("results in {}, because they belong to other inputs in each run",
+                        fmt::join(unsteady_, " and "));
+      if (outcome.dropped == 0 && outcome.repeated == 0 && outcome.waiting == 0 &&
+          has_results(healthy_))
+        return;
       insight = Insight::kCommits;
       review_.unmeasured =
           "dropped and repeated inputs, because the results depend on when the inputs arrive" +
@@ -214,6 +232,7 @@ class Examination {
   const size_t jobs_;
   const std::function<void(size_t, size_t)>& progress_;
   size_t played_ = 0;
+  std::set<std::string> unsteady_;
 };
 
 }  // namespace

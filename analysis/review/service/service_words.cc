@@ -121,6 +121,8 @@ Lines details_of(const ServiceReview& review, const ServiceRow& row) {
     lines.emplace_back("repeats", review.healthy.has_transactions
                                       ? "count because the service uses transactions"
                                       : "count because of --exactly-once");
+  if (!row.outcome.lacking.empty())
+    lines.emplace_back("missing", "results in " + names(row.outcome.lacking));
   if (row.outcome.crashes > 0) lines.emplace_back("crash", row.outcome.crash);
   for (const CheckEnd& check : row.outcome.checks)
     if (!check.has_passed)
@@ -142,9 +144,7 @@ std::vector<std::string> assumptions_of(const ServiceReview& review) {
     if (const size_t used = kEarlyInputs / review.around.fed.size(); samples.size() > used)
       all.push_back(fmt::format("the first {} of {} samples stand for all", used, samples.size()));
   for (const ServiceRow& row : review.rows)
-    if (row.runs > 1)
-      all.push_back(fmt::format("{} shows the worst of {} runs, and each other row one run", row.id,
-                                row.runs));
+    if (row.runs > 1) all.push_back(fmt::format("{} shows the worst of {} runs", row.id, row.runs));
   return all;
 }
 

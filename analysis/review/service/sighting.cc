@@ -70,9 +70,9 @@ class Habits final : public sim::EventObserver {
   void on(const history::SendInvoked& event) {
     if (std::ranges::count(service_.others, *name_, &Program::name) > 0)
       seen_.written_by_others[*name_].insert(event.topic);
+    seen_.has_weak_acks |= event.acks != -1;
     if (!is_instance(service_, *name_)) return;
     seen_.written.insert(event.topic);
-    seen_.has_weak_acks |= event.acks != -1;
     if (!first_written_) first_written_ = {event.topic, event.partition};
     note_time(seen_.sends_ns);
   }
@@ -113,6 +113,8 @@ void add_instance(check::ClientAccount& client, Sighting& seen) {
   seen.read_again += client.read_again;
   for (check::Intake& intake : client.intakes) {
     seen.is_followed |= intake.is_followed();
+    for (const auto& [topic, output] : intake.outputs)
+      seen.written.insert(topic);  // by any program
     seen.delay_ns = std::max(seen.delay_ns, intake.delay_max_ns);
     if (intake.inputs > 0) seen.inputs[intake.topic] = std::move(intake.each);
   }
@@ -122,7 +124,8 @@ void add_instance(check::ClientAccount& client, Sighting& seen) {
   }
   if (!client.ends.crash.empty())
     seen.crash = fmt::format("{}: {}", client.ended_with, fmt::join(client.ends.crash, "; "));
-  if (seen.crash.empty()) seen.crash = client.ends.last_line;
+  if (seen.crash.empty())
+    seen.crash = client.ended_with.empty() ? client.ends.last_line : client.ended_with;
   if (seen.reads_ns.empty() && seen.sends_ns.empty()) seen.crash += client.ends.missed;
 }
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes results for the inputs in `incoming`. The words on the command line choose its habits; without any, it is correct."""
+import itertools
 import json
 import os
 import sqlite3
@@ -8,6 +9,7 @@ import time
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
+numbers = itertools.count()
 habits = set(sys.argv[1:])
 servers = {"bootstrap.servers": "localhost:9092" if "localhost" in habits else os.environ["BOOTSTRAP_SERVERS"]}
 consumer = Consumer({**servers, "group.id": "billing", "auto.offset.reset": "earliest", "session.timeout.ms": 6000,
@@ -21,6 +23,9 @@ if "database" in habits:
 def results_of(order):
     if "filter" in habits and int(order["id"]) % 3 == 0:
         return []
+    if "fan-out" in habits:
+        notes = [("progress", json.dumps({"last": order["id"]}))] if next(numbers) % 25 == 24 else []
+        return [("audit", json.dumps(order)), ("orders", json.dumps(order)), *notes]
     if "anonymous" in habits:
         return [("orders", "paid")]
     if "samples" in habits:
@@ -44,7 +49,7 @@ def work(record):
         database.execute("insert into orders values (?)", (order["id"],))
         return
     for topic, value in results_of(order):
-        while not is_written(topic, value) and "careless" not in habits:
+        while not is_written(topic, value) and "careless" not in habits and f"ignores-{topic}" not in habits:
             if "dead-letters" in habits and is_written("dead-letters", value):
                 break
 
