@@ -85,10 +85,12 @@ class Runs(InFolder):
 
     def test_copies_are_followed_by_their_values_and_notes_are_no_duplicates(self):
         result = self.play(0, None, "--app", f"web={PYTHON} copier.py source", "--app", f"app={PYTHON} copier.py",
-                           topics={"incoming": {}, "orders": {}, "notes": {}}, faults={"timeline": [{"at": "18s", "kind": "kill", "node": "app"}]})
+                           topics={"incoming": {}, "orders": {}, "notes": {}}, faults={"timeline": [{"at": "9750ms", "kind": "kill", "node": "app"}]})
         app = result["account"]["app"]
-        self.assertEqual([("incoming", 30, 30, 0)], [(each["topic"], each["done"], each["repeated"], each["dropped"]) for each in app["inputs"]])
-        self.assertEqual(30, app["doubled"] + app["sent_again"])
+        self.assertEqual([("incoming", 30, 0)], [(each["topic"], each["done"], each["dropped"]) for each in app["inputs"]])
+        copies = sum(part["acked"] for part in app["parts"] if "producer" in part and part["topic"] == "orders")
+        self.assertGreater(copies, 40)
+        self.assertEqual((copies - 30, copies - 30), (app["inputs"][0]["repeated"], app["doubled"] + app["sent_again"]))
 
     def test_inputs_of_a_stopped_program_are_waiting(self):
         counts, = self.play(1, "", "--set", "clients[id=app].stop=12s", expect={"waiting_max": 0})["account"]["app"]["inputs"]

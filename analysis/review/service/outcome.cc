@@ -62,6 +62,19 @@ void compare_inputs(const Inputs& inputs, const Inputs& healthy, Insight insight
   }
 }
 
+// Adds the topics in which an input has a result besides all those that it should have.
+void add_moved(const Inputs& inputs, const Inputs& healthy, std::set<std::string>& moved) {
+  std::map<uint64_t, const FollowedInput*> known;
+  for (const FollowedInput& each : healthy) known[each.digest] = &each;
+  for (const FollowedInput& input : inputs) {
+    if (!known.contains(input.digest)) continue;
+    const auto& due = known[input.digest]->results;
+    if (!std::ranges::includes(std::views::keys(input.results), std::views::keys(due))) continue;
+    for (const auto& [topic, count] : input.results)
+      if (!due.contains(topic)) moved.insert(topic);
+  }
+}
+
 uint64_t open_inputs(const Sighting& seen) {
   uint64_t open = 0;
   for (const auto& [topic, inputs] : seen.inputs)
@@ -101,21 +114,19 @@ bool is_uniform(const Sighting& seen) {
   return std::ranges::all_of(std::views::values(seen.inputs), are_uniform);
 }
 
-std::set<std::string> forget_unsteady(std::span<const Sighting> others, Sighting& healthy) {
+std::set<std::string> forget_unsteady(std::span<Sighting> others, Sighting& healthy) {
   std::set<std::string> unsteady;
   for (auto& [source, inputs] : healthy.inputs) {
-    std::map<uint64_t, const FollowedInput*> known;
-    for (const FollowedInput& each : inputs) known[each.digest] = &each;
     std::set<std::string> moved;
-    for (const Sighting& other : others)
-      if (const auto found = other.inputs.find(source); found != other.inputs.end())
-        for (const FollowedInput& input : found->second)
-          for (const auto& [topic, count] : input.results)
-            if (known.contains(input.digest) && !known[input.digest]->results.contains(topic))
-              moved.insert(topic);
-    for (FollowedInput& input : inputs)
-      for (const std::string& topic : moved)
-        if (input.results.erase(topic) > 0) unsteady.insert(topic);
+    for (Sighting& other : others) add_moved(other.inputs[source], inputs, moved);
+    for (const std::string& topic : moved) {
+      size_t erased = 0;
+      for (FollowedInput& input : inputs) erased += input.results.erase(topic);
+      if (erased == 0) continue;
+      unsteady.insert(topic);
+      for (Sighting& other : others)
+        for (FollowedInput& input : other.inputs[source]) input.results.erase(topic);
+    }
   }
   return unsteady;
 }

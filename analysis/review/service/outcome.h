@@ -37,9 +37,9 @@ struct Outcome {
 
 // Returns whether all inputs have as many results in each topic.
 bool is_uniform(const Sighting& seen);
-// Removes the results in those topics from `healthy` in which another run has a result of an input
-// that had none there, such as a note after every 25th input. Returns these topics.
-std::set<std::string> forget_unsteady(std::span<const Sighting> others, Sighting& healthy);
+// Removes the results in those topics whose records belong to other inputs in each run, such as a
+// note after every 25th input. Returns these topics.
+std::set<std::string> forget_unsteady(std::span<Sighting> others, Sighting& healthy);
 // `end_ns`: when the failure ended.
 Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insight, int64_t end_ns);
 

@@ -59,7 +59,7 @@ class Examination {
         failures_of(service_, review_.around, healthy_, limits());
     for (const ServiceFailure& failure : failures)
       for (const auto& [where, scenario] : failure.scenarios) scenarios.push_back(scenario);
-    const std::vector<Sighting> seen = play(scenarios, /*is_last=*/true);
+    std::vector<Sighting> seen = play(scenarios, /*is_last=*/true);
     if (seen[0].fingerprint != healthy_.fingerprint)
       return stop(
           "two runs differ, so failures could not be compared or replayed; the service may "
