@@ -34,9 +34,9 @@ Client application(const Program& program) {
 }
 
 // A producer writes to its topics in turn, so the samples of each topic are interleaved.
-Client feed(const Service& service, const Surroundings& around, std::string id, Duration start,
-            int64_t count, int64_t per_second) {
-  Client client{.id = std::move(id),
+Client feed(const Service& service, const Surroundings& around, Duration start, int64_t count,
+            int64_t per_second) {
+  Client client{.id = count == kEarlyInputs ? "early-inputs" : "late-inputs",
                 .topics = {around.fed.begin(), around.fed.end()},
                 .start = start,
                 .stop = start + seconds(count) / per_second - milliseconds(1),
@@ -85,10 +85,8 @@ Scenario scenario_until(Duration end, const Service& service, const Surroundings
     scenario.clients.emplace_back(application(check)).is_at_end = true;
   }
   if (around.fed.empty()) return scenario;
-  scenario.clients.push_back(
-      feed(service, around, "early-inputs", begin, kEarlyInputs, is_shifted ? 17 : 5));
-  scenario.clients.push_back(
-      feed(service, around, "late-inputs", end - seconds(1), kInputs - kEarlyInputs, 2));
+  scenario.clients.push_back(feed(service, around, begin, kEarlyInputs, is_shifted ? 17 : 5));
+  scenario.clients.push_back(feed(service, around, end - seconds(1), kInputs - kEarlyInputs, 2));
   return scenario;
 }
 

@@ -102,9 +102,9 @@ std::string title_of(const ServiceReview& review, const ServiceRow& row) {
     return fmt::format("{} of {} {}", count, outcome.inputs, noun_of(review));
   };
   std::vector<std::string> harms;
-  if (outcome.dropped > 0) harms.push_back("drops " + share(*outcome.dropped));
+  if (outcome.dropped > 0) harms.push_back("drops " + share(outcome.dropped.value_or(0)));
   if (outcome.repeated > 0 && review.forbids_repeats())
-    harms.push_back("repeats " + share(*outcome.repeated));
+    harms.push_back("repeats " + share(outcome.repeated.value_or(0)));
   if (outcome.is_stuck)
     harms.push_back("never recovers" + (outcome.waiting > 0
                                             ? ", and leaves " + share(outcome.waiting) + " waiting"
