@@ -76,7 +76,10 @@ print(round(time.monotonic() - begin), "s")'"""
 
 class Slow(unittest.TestCase):
     def test_a_stuck_broker_ends_the_run_without_a_verdict(self) -> None:
-        done = run(f"{FAULTLINE}-broker --config /tmp/server.properties & sleep 2; mkfifo /tmp/pipe; cat /tmp/pipe", {})
+        # io_setup(), then io_getevents() for an event that never comes.
+        wait = ("from ctypes import *; call, aio = CDLL(None).syscall, c_ulong(); call(206, 1, byref(aio)); "
+                "call(208, aio, 1, 1, create_string_buffer(32), None)")
+        done = run(f"{FAULTLINE}-broker --config /tmp/server.properties & sleep 2; {sys.executable} -c '{wait}'", {})
         self.assertRegex(done.stdout, "PROMISES +not tested: b1 has reached a limit of the simulator: it waits in system call")
         self.assertEqual(2, done.returncode)
 
