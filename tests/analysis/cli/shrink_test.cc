@@ -57,7 +57,10 @@ TEST(ShrinkVerb, whatever_ends_it_the_smallest_scenario_so_far_is_there) {
   const std::string file = scratch.write("b.json", kBroken);
   for (const int signal : {SIGTERM, SIGKILL}) {
     const std::string small = scratch.file("small" + std::to_string(signal));
-    end_with(signal, {"shrink", file, "-o", small}, [&] { return std::filesystem::exists(small); });
+    end_with(signal, {"shrink", file, "-o", small}, [&] {
+      std::error_code error;  // at its start, shrink tries the path with an empty file
+      return std::filesystem::file_size(small, error) > 0 && !error;
+    });
     EXPECT_EQ(faultline({"run", small}).exit, Exit::kViolated);
     EXPECT_EQ(faultline({"check", small, "--seeds", "1"}).exit, Exit::kHeld);
   }
