@@ -89,11 +89,11 @@ def models(rounds: int) -> Iterable[Row]:
 
     spin = bench.pan("compared-spin", "isr.pml", ["R=3", "L=2", "N=2", "E=2", "KIP_320"], "-DNOREDUCE")
     ours, theirs = in_turns(rounds, speed(lambda: bench.isr(2)), speed(spin))
-    yield Row("Visit all states of a replication model", f"{rounded(ours)} states a second", "Spin", f"{rounded(theirs)} states a second")
-    yield larger_model(bench)
     case = next(each for each in bench.all_cases() if each.full and each.model == "isr" and each.variant == "kip-320")
-    ours, theirs = in_turns(1, speed(lambda: bench.isr(2)), speed(lambda: bench.judges.run_tlc(case, "Isr", properties=False)))
-    yield Row("The smaller model again", f"{rounded(ours)} states a second", "TLC", f"{rounded(theirs)} states a second")
+    tlc = speed(lambda: bench.judges.run_tlc(case, "Isr", properties=False))()
+    yield Row("Visit all states of a replication model", f"{rounded(ours)} states a second", "Spin",
+              f"{rounded(theirs)} states a second; TLC: {rounded(tlc)}")
+    yield larger_model(bench)
     if len(found) != 1:
         sys.exit(f"the model checkers disagree on the number of states: {found}")
 

@@ -20,6 +20,7 @@ NAMED_ROW = re.compile(r"^  ([\w-]+) +(.+)$", re.MULTILINE)
 # Keys whose values are listed in another place.
 LISTED_IN = {"properties": "words.md#promises", "expect.violated": "words.md#promises", "rules_off": "#rules_on",
              "operations[].config": "#topics", "faults.random.budget": "#faults"}
+PLANNED, DRAWN = "faults.timeline[].", "faults.random.budget.KIND."
 
 
 def output(program: str, *arguments: str) -> str:
@@ -66,8 +67,9 @@ def commands(program: str) -> Iterator[str]:
         yield from command(program, [name], printed)
 
 
-def keys(program: str) -> Iterator[str]:
-    yield "`faultline lint --keys WORD` searches this list. `[]` stands for an item of a list, and `NAME` for a name of your choice."
+def key_entries(program: str) -> list[list[str]]:
+    """Returns each key with its unwrapped text, which includes its values. A key with two meanings occurs twice."""
+    entries = []
     key = ""
     for line in output(program, "lint", "--keys").splitlines()[1:]:
         row = KEY_ROW.fullmatch(line)
@@ -77,11 +79,25 @@ def keys(program: str) -> Iterator[str]:
         item = f"- `{name}`{f' ({facts})' if facts else ''}: {meaning}".replace("<", r"\<")
         if not line.startswith(" "):
             key = name
-            if "." not in key:
-                yield f"\n## {key}\n"
-            yield wrapped(item + (f" See [the list]({LISTED_IN[key]})." if key in LISTED_IN else ""), 2)
+            entries.append([key, item + (f" See [the list]({LISTED_IN[key]})." if key in LISTED_IN else "")])
         elif key not in LISTED_IN:
-            yield wrapped("  " + item, 4)
+            entries[-1][1] += "\n  " + item
+    return entries
+
+
+def keys(program: str) -> Iterator[str]:
+    yield "`faultline lint --keys WORD` searches this list. `[]` stands for an item of a list, and `NAME` for a name of your choice."
+    entries = key_entries(program)
+    repeated = [key for key, text in entries
+                if key.startswith(DRAWN) and [key.replace(DRAWN, PLANNED), text.replace(DRAWN, PLANNED)] in entries]
+    for key, text in entries:
+        if "." not in key:
+            yield f"\n## {key}\n"
+        if key not in repeated:
+            yield from (wrapped(line, line.index("-") + 2) for line in text.splitlines())
+        elif key == repeated[-1]:
+            names = ", ".join(f"`{each.removeprefix(DRAWN)}`" for each in repeated)
+            yield wrapped(f"- `{DRAWN[:-1]}` also takes these keys of `{PLANNED[:-1]}`, with the same defaults: {names}.", 2)
 
 
 def words(program: str) -> Iterator[str]:
