@@ -2,21 +2,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs scenarios on this project's broker and on Apache Kafka, and compares the outcomes.
 
-By default, these are all shipped scenarios and templates, in simulated time: see beside_shipped.py.
+By default, these are the templates and the failures of `review`, in simulated time: see beside_shipped.py.
+--write updates their rows in docs/beside-kafka.md, and the figure there and in README.md.
 
 With --real-time, they are those of scenarios/beside-kafka. Each run on Apache Kafka then takes a minute or two,
 because its faults last in real time. With --keep its result is stored in the
-folder, and a stored result is reused. --write updates the table in docs/beside-kafka.md.
+folder, and a stored result is reused. --write stores the table in build/beside-kafka.md.
 
 With --brokers, Apache Kafka runs in simulated time, too. Both kinds of brokers then meet the same faults, with N seeds for
 each kind of fault, and --only names faults. The table is written after each seed.
 """
 import argparse
 import concurrent.futures
-import datetime
 import json
 import os
 import pathlib
+import re
 import resource
 import statistics
 import subprocess
@@ -28,7 +29,9 @@ import beside_shipped
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCENARIOS = ROOT / "scenarios" / "beside-kafka"
 PAGE = ROOT / "docs" / "beside-kafka.md"
-BEGIN, END = "<!-- measured: ./dev beside-kafka --real-time --write -->", "<!-- end of measured -->"
+README = ROOT / "README.md"
+EXPERIMENTS_TABLE = ROOT / "build" / "beside-kafka.md"
+BEGIN, END = "<!-- measured: ./dev beside-kafka --write -->", "<!-- end of measured scenarios -->"
 PRODUCER, PARTITION = "p1", "orders-0"
 RATIO_MAX = 1.5
 # A shorter silence is a pause of a busy machine, or the wait for the next record.
@@ -37,8 +40,6 @@ SEEDS_MAX = 100
 EXPERIMENTS = ["leader-killed", "leader-paused", "follower-gone", "two-gone", "controller-killed", "all-killed", "rolling-restart",
                "replica-moved"]
 RUNS = 5  # of this project's broker for each one of Apache Kafka
-SEEDS_BEGIN, SEEDS_END = "<!-- measured: ./dev beside-kafka --brokers kafka --write -->", "<!-- end of measured seeds -->"
-SHIPPED_BEGIN, SHIPPED_END = "<!-- measured: ./dev beside-kafka --write -->", "<!-- end of measured scenarios -->"
 FAULTS: dict[str, dict[str, Any]] = {
     "kill": {"restart_after": "2s"},
     "stop": {"restart_after": "2s"},
@@ -164,10 +165,19 @@ def row(name: str, acks: str, simulated: list[Run], real: Run) -> str:
             f"{ratio} | {verdict} |")
 
 
-def write(table: str, begin: str = BEGIN, end: str = END) -> None:
-    head, rest = PAGE.read_text(encoding="utf-8").split(begin)
-    caption = f"Measured {datetime.date.today()} on {os.cpu_count()} processors.\n"
-    PAGE.write_text(f"{head}{begin}\n{caption}\n{table}\n{end}{rest.split(end)[1]}", encoding="utf-8")
+def write(table: str) -> None:
+    EXPERIMENTS_TABLE.parent.mkdir(exist_ok=True)
+    EXPERIMENTS_TABLE.write_text(table, encoding="utf-8")
+
+
+def publish(rows: beside_shipped.Rows, is_partial: bool) -> None:
+    """Writes the table and the figure of agreement. If `is_partial`, the other rows of the page stay."""
+    head, rest = PAGE.read_text(encoding="utf-8").split(BEGIN)
+    old, tail = rest.split(END)
+    merged = {**beside_shipped.rows_in(old if is_partial else ""), **{name: rows[name] for name in filter(beside_shipped.is_default, rows)}}
+    PAGE.write_text(f"{head}{BEGIN}\n{beside_shipped.table(merged)}\n\n{END}{tail}", encoding="utf-8")
+    text = README.read_text(encoding="utf-8")
+    README.write_text(re.sub(r"\d+ of \d+ scenarios(?=\]\(docs/beside-kafka)", beside_shipped.agreement(merged), text), encoding="utf-8")
 
 
 def play_seed(options: argparse.Namespace, fault: str, seed: int) -> tuple[list[Run], Run]:
@@ -231,7 +241,7 @@ def seeds_table(played: Played) -> str:
 
 
 def compare_seeds(options: argparse.Namespace) -> None:
-    """Plays all faults with one seed after the other. With --write, the page always has the table of the seeds so far."""
+    """Plays all faults with one seed after the other. With --write, the file always has the table of the seeds so far."""
     faults = [fault for fault in FAULTS if fault in options.only.split(",")] or list(FAULTS)
     played: Played = {fault: {} for fault in faults}
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -242,37 +252,49 @@ def compare_seeds(options: argparse.Namespace) -> None:
                 played[fault][seed] = runs[fault, seed].result()
             print(f"played seed {seed} of {options.seeds}", file=sys.stderr, flush=True)
             if options.write:
-                write(seeds_table(played) + "\n", SEEDS_BEGIN, SEEDS_END)
+                write(seeds_table(played) + "\n")
     print(seeds_table(played))
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     print(f"{used.ru_utime + used.ru_stime:.0f} s of processor time")
 
 
+def setting(text: str) -> tuple[str, Any]:
+    path, value = text.split("=", 1)
+    try:
+        return path, json.loads(value)
+    except json.JSONDecodeError:
+        return path, value
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev beside-kafka", description=(__doc__ or "").splitlines()[0])
     parser.add_argument("faultline", help=argparse.SUPPRESS)
-    parser.add_argument("--only", default="", help="names with commas between them; a template is init:NAME")
+    parser.add_argument("--only", default="", help="names with commas between them; a template is init:NAME, a failure of review is review:NAME")
     parser.add_argument("--replay", choices=["missing", "different", "all", "none"], default="missing",
                         help="the scenarios that Kafka plays; the others have their outcome from tests/kafka/on_kafka.jsonl")
-    parser.add_argument("--full", action="store_true", help="do not shorten the scenarios that Kafka plays")
+    parser.add_argument("--full", action="store_true", help="has no effect: every scenario is played at full length")
+    parser.add_argument("--set", type=setting, action="append", default=[], metavar="PATH=VALUE",
+                        help="override a key for Faultline's broker only, to see whether the comparison notices")
     parser.add_argument("--timeout", type=int, default=900, help="seconds for each run of a shipped scenario")
-    parser.add_argument("--check", action="store_true", help="fail unless the brokers agree in every scenario")
+    parser.add_argument("--check", action="store_true", help="fail unless Kafka is inside the range in every scenario")
     parser.add_argument("--real-time", action="store_true", help="run scenarios/beside-kafka on real ports instead")
     parser.add_argument("--acks", default="all,1")
-    parser.add_argument("--seeds", type=int, default=5, help="number of simulated runs for each experiment")
+    parser.add_argument("--seeds", type=int, default=5, help="number of simulated runs for each experiment of --real-time or --brokers")
     parser.add_argument("--keep", help="folder in which to keep the results of Apache Kafka")
-    parser.add_argument("--write", action="store_true", help="write the table to docs/beside-kafka.md")
+    parser.add_argument("--write", action="store_true", help="write the table to docs/beside-kafka.md; that of --real-time or --brokers to build/beside-kafka.md")
     parser.add_argument("--brokers", help="run five faults with many seeds instead, for example on kafka or kafka-4.1.0")
     options = parser.parse_args()
+    if options.set and (options.write or options.brokers or options.real_time):
+        parser.error("--set cannot be combined with --write, --brokers or --real-time")
     if options.brokers:
         compare_seeds(options)
         return 0
     if not options.real_time:
         rows = beside_shipped.compare(options)
         print(beside_shipped.table(rows))
-        if options.write and not options.only:
-            write(beside_shipped.table(rows) + "\n", SHIPPED_BEGIN, SHIPPED_END)
-        return int(options.check and any(row[0] != "agree" for row in rows.values()))
+        if options.write:
+            publish(rows, bool(options.only))
+        return int(options.check and any(row[0] not in beside_shipped.INSIDE for row in rows.values()))
     lines = ["| experiment | acks | not acked: simulated / Kafka | lost | leaders | silence simulated, s | Kafka | ratio | outcome |",
              "|---|---|---|---|---|---|---|---|---|"]
     print("\n".join(lines), flush=True)

@@ -2,14 +2,20 @@
 """The comparison with Apache Kafka itself: each kind of difference between two outcomes must be reported."""
 import argparse
 import json
+import os
 import pathlib
+import subprocess
+import sys
 import tempfile
 import unittest
 from typing import Any
 from unittest import mock
 
 import beside_kafka as beside
+import beside_review
 import beside_shipped as shipped
+
+FAULTLINE = os.environ.get("FAULTLINE", str(beside.ROOT / "build" / "dev" / "bin" / "faultline"))
 
 
 def run(leaders: str = "b1 b2", **changes: Any) -> beside.Run:
@@ -55,7 +61,7 @@ class Table(unittest.TestCase):
         self.assertIn("| kill | 1 of 3 | 0 / 2 (0..4) | 3 / 3 |", row)
         self.assertIn("losses with acks=all: 2, 5 |", row)
 
-    def test_the_page_has_the_seeds_so_far_if_a_later_one_fails(self) -> None:
+    def test_the_file_has_the_seeds_so_far_if_a_later_one_fails(self) -> None:
         def play_seed(_options: argparse.Namespace, _fault: str, seed: int) -> tuple[list[beside.Run], beside.Run]:
             if seed == 3:
                 raise OSError("the disk is full")
@@ -63,15 +69,28 @@ class Table(unittest.TestCase):
 
         with tempfile.TemporaryDirectory() as folder:
             page = pathlib.Path(folder) / "page.md"
-            page.write_text(f"before\n{beside.SEEDS_BEGIN}\nold\n{beside.SEEDS_END}\nafter\n", encoding="utf-8")
+            page.write_text("old", encoding="utf-8")
             options = argparse.Namespace(only="kill,pause", seeds=4, write=True)
-            with mock.patch.object(beside, "PAGE", page), mock.patch.object(beside, "play_seed", play_seed), \
+            with mock.patch.object(beside, "EXPERIMENTS_TABLE", page), mock.patch.object(beside, "play_seed", play_seed), \
                     self.assertRaises(OSError):
                 beside.compare_seeds(options)
             text = page.read_text(encoding="utf-8")
         self.assertIn("| kill | 2 of 2 |", text)
         self.assertIn("| pause | 2 of 2 |", text)
         self.assertNotIn("old", text)
+
+    def test_new_rows_change_the_table_and_both_figures_and_noisy_ones_do_not_count(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            page, readme = pathlib.Path(folder, "page"), pathlib.Path(folder, "readme")
+            page.write_text(f"before\n{beside.BEGIN}\n| head |\n| init:old | agree | 90% | |\n{beside.END}\nafter\n", encoding="utf-8")
+            readme.write_text("[0 of 0 scenarios](docs/beside-kafka.md)", encoding="utf-8")
+            with mock.patch.multiple(beside, PAGE=page, README=readme):
+                beside.publish({f"init:{name}": [result, "50%", ""] for name, result in (("a", "differ"), ("b", "differ"), ("c", "too noisy"))}, False)
+                beside.publish({name: ["agree", "50%", ""] for name in ("init:a", "first-light")}, True)
+            self.assertIn("[1 of 2 scenarios]", readme.read_text(encoding="utf-8"))
+            text = page.read_text(encoding="utf-8")
+        self.assertIn("**1 of 2 scenarios**", text)
+        self.assertEqual(["init:a", "init:b", "init:c"], list(shipped.rows_in(text)))
         self.assertTrue(text.startswith("before\n") and text.endswith("\nafter\n"), text)
 
     def test_a_kept_result_of_kafka_is_not_played_again(self) -> None:
@@ -92,11 +111,11 @@ class Table(unittest.TestCase):
 
 
 def outcome(ms: int = 20000, cause: str = "failover", **damage: int) -> shipped.Json:
-    return {"damage": damage, "stalls": {"writes": [ms, cause]}, "controller": "b1", "unknown": ""}
+    return {"damage": damage, "stalls": {"writes": [ms, cause]}, "silences": {}, "lost": {}, "controller": "b1", "unknown": ""}
 
 
 class Shipped(unittest.TestCase):
-    def test_brokers_agree_on_kinds_of_damage_and_within_a_quarter_or_three_seconds(self) -> None:
+    def test_two_runs_are_alike_in_kinds_of_damage_and_within_a_quarter_or_three_seconds(self) -> None:
         for ours, real, found in ((outcome(25000, lost=1), outcome(lost=70), []), (outcome(25001), outcome(), ["writes"]),
                                   (outcome(3100, ""), outcome(100, ""), []), (outcome(100, ""), outcome(3101, ""), ["writes"]),
                                   (outcome(lost=1), outcome(doubled=1), ["doubled", "lost"]),
@@ -110,27 +129,52 @@ class Shipped(unittest.TestCase):
         self.assertEqual({'topics["t"].replicas': [["a1", "b1"], ["b1", "a2"]]},
                          shipped.pinned({"cluster": {"brokers": brokers}, "topics": topics}))
 
-    def test_rates_fall_by_one_factor_and_only_if_they_are_high(self) -> None:
-        clients = [{"type": "consumer"}, {"type": "producer", "rate": "10/s"}, {"type": "producer", "rate": "40/s"}]
-        self.assertEqual({"clients[1].rate": "2/s", "clients[2].rate": "8/s"}, shipped.slowed({"clients": clients}))
-        self.assertEqual({}, shipped.slowed({"clients": clients[:2]}))
+    def test_each_figure_must_be_inside_the_range_with_its_margin(self) -> None:
+        ours = [outcome(20000, lost=1), outcome(30000, lost=50)]
+        for real, found in ((outcome(18000, lost=55), []), (outcome(33000, lost=1), []),
+                            (outcome(17900, lost=56), ["lost 56 (1..50)", "writes 17.9 s (20.0..30.0)"]),
+                            (outcome(33100, lost=1), ["writes 33.1 s (20.0..30.0)"]),
+                            (outcome(doubled=1), ["doubled 1 (0)", "lost 0 (1..50)"]),
+                            (outcome(cause="no-quorum", lost=1), ["cause for writes no-quorum (failover)"]),
+                            ({**ours[0], "lost": {"p": 1}, "unknown": "set-up"}, ["lost by p 1 (0)", "verdict"])):
+            self.assertEqual(found, shipped.outside(ours, real))
 
-    def test_a_short_plan_has_twelve_seconds_of_faults_and_the_first_restart_of_nodes(self) -> None:
-        kills = [{"kind": "kill", "node": node, "at": at} for node, at in (("c", "3s"), ("b1", "4s"), ("b2", "4s"), ("b3", "5s"), ("c", "1m"))]
-        scenario = {"cluster": {}, "clients": [{"id": "c", "type": "consumer", "start": "20s"}], "operations": [{"at": "500ms"}, {"at": "15s"}]}
-        plan = shipped.shortened(scenario, {"timeline": kills, "set": {}})
-        self.assertEqual((kills[:3], "first 15 s"), (plan["timeline"], shipped.extent(plan)))
-        self.assertEqual(("14s", [{"at": "500ms"}]), (plan["set"]["clients[0].start"], plan["set"]["operations"]))
+    def test_noise_prevents_an_agreement_but_excuses_no_difference(self) -> None:
+        with mock.patch.object(shipped, "play_ours", lambda *_: [outcome(10000), outcome(10000), outcome(40000)]):
+            for ms, result in ((20000, "too noisy"), (50000, "differ")):
+                self.assertEqual([result, "33%"], shipped.judge(argparse.Namespace(), shipped.Case("x", "", {}), outcome(ms))[:2])
+
+    def test_the_range_is_that_of_the_first_24_seeds_with_the_controller_of_kafka(self) -> None:
+        options, case = argparse.Namespace(set=[]), shipped.Case("x", "", {"set": {}})
+        with mock.patch.object(shipped, "play", lambda *words: {"seed": int(words[-1]), "controller": f"b{int(words[-1]) % 2}"}):
+            self.assertEqual(list(range(1, 48, 2)), [each["seed"] for each in shipped.play_ours(options, case, "b1")])
+            self.assertEqual([{"failed": "only 0 of 480 seeds elect b2"}], shipped.play_ours(options, case, "b2"))
 
     def test_kafka_plays_only_what_is_missing_changed_or_asked_for(self) -> None:
         options = argparse.Namespace(faultline="", write=True)
         kafka = mock.Mock(side_effect=[outcome(lost=1), outcome()])
         with tempfile.TemporaryDirectory() as folder, mock.patch.multiple(
-                shipped, KEPT=pathlib.Path(folder) / "kept", refusal=lambda *_: "", play_ours=lambda *_: outcome(), play_on_kafka=kafka):
-            for text, replay, result, calls in (("a", "none", "not played", 0), ("a", "missing", "differ: lost", 1),
-                                                ("a", "missing", "differ: lost", 1), ("a", "different", "agree", 2),
+                shipped, KEPT=pathlib.Path(folder) / "kept", refusal=lambda *_: "", play_ours=lambda *_: [outcome()] * 2, play_on_kafka=kafka):
+            for text, replay, result, calls in (("a", "none", "not played", 0), ("a", "missing", "differ", 1),
+                                                ("a", "missing", "differ", 1), ("a", "different", "agree", 2),
                                                 ("a", "different", "agree", 2), ("b", "none", "not played", 2)):
-                self.assertEqual((result, calls), (shipped.row_of(options, shipped.Case("x", text, {}, 0), replay)[0], kafka.call_count))
+                self.assertEqual((result, calls), (shipped.row_of(options, shipped.Case("x", text, {}), replay)[0], kafka.call_count))
+
+
+@unittest.skipUnless(os.path.exists(FAULTLINE), "needs the program; set FAULTLINE")
+class WithTheSimulator(unittest.TestCase):
+    """Plays Faultline's broker against the stored outcomes of Kafka."""
+
+    def test_the_comparison_fails_if_a_rule_is_switched(self) -> None:
+        command = [sys.executable, "-B", beside.__file__, FAULTLINE, "--only", "first-light", "--replay", "none", "--check"]
+        for words, code, row in (([], 0, "agree|too noisy"), (["--set", 'rules_on=["restart_alone_at_once"]'], 1, "differ .* writes")):
+            done = subprocess.run([*command, *words], capture_output=True, text=True, check=False)
+            self.assertEqual(code, done.returncode, done.stderr)
+            self.assertRegex(done.stderr, rf"first-light \| ({row})")
+
+    def test_derived_failures_have_the_form_of_those_that_review_writes(self) -> None:
+        written = json.loads(beside_review.scenarios(FAULTLINE)["rack-loss"])
+        self.assertEqual(written, beside_review.with_faults(written, [("power_loss", node, 10, 90) for node in ("b1", "b2")]))
 
 
 if __name__ == "__main__":

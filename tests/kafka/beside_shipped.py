@@ -1,32 +1,33 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Plays every shipped scenario and template on both brokers in simulated time, and compares damage, stalls and their causes."""
+"""Compares one run of Apache Kafka with the range of 24 seeds of Faultline's broker. docs/beside-kafka.md has the method."""
 import argparse
 import collections
 import dataclasses
 import hashlib
 import itertools
 import json
-import math
 import pathlib
-import re
 import subprocess
 import sys
 import tempfile
 from typing import Any
 
+import beside_review
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 KEPT = pathlib.Path(__file__).with_name("on_kafka.jsonl")
 KAFKA = "kafka-4.4"
 STALL_MS = 8000  # `faultline run` reports no shorter one
-SEEDS_MAX = 12
-# How a scenario is shortened.
-RATE_MAX = 10  # of all producers together, per second
-FAULTS_S = 12  # from the first fault on
-SETTLE_S = 15
-FULL_DISK_S = 3  # Kafka exits and is started again for as long as its disk is full
-INTERNAL_PARTITIONS = 3
-RESTARTING = ("kill", "stop", "power_loss")
+SEEDS = 24
+SEEDS_MAX = 480  # tried in search of Kafka's first controller
+# Even a 25th seed of the same broker has 2 chances in 25 to leave the range of a figure, so each range has a margin.
+MARGIN = 0.1
+SCENARIOS = ("new-disk",)  # compared by default, beside the templates and the failures of `review`
+ONLY_THE_START = {"until.time": "1s", "until.settle": "1s", "faults": {}, "operations": [], "clients": [], "expect": "held"}
+INSIDE = ("agree", "too noisy")
+HEADER = ["scenario", "result", "alike", "Kafka (range of Faultline's broker)"]
 Json = dict[str, Any]
+Rows = dict[str, list[str]]  # by scenario: the other cells
 
 
 @dataclasses.dataclass
@@ -35,7 +36,6 @@ class Case:
     name: str
     text: str
     plan: Json
-    nodes: int
 
     def digest(self) -> str:
         return hashlib.sha256(self.text.encode()).hexdigest()[:12]
@@ -64,47 +64,14 @@ def pinned(scenario: Json) -> Json:
             for name, topic in scenario.get("topics", {}).items() if "replicas" not in topic and len(order) > 1}
 
 
-def seconds(duration: str) -> float:
-    units = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
-    return sum(float(number) * units[unit] for number, unit in re.findall(r"([\d.]+)([a-z]+)", duration))
-
-
-def slowed(scenario: Json) -> Json:
-    """Returns settings that lower the rates of all producers by the same factor."""
-    rates = {index: float(rate[:-2]) for index, client in enumerate(scenario["clients"])
-             if client["type"] == "producer" and (rate := client.get("rate", "100/s")).endswith("/s")}
-    factor = sum(rates.values()) / RATE_MAX
-    return {f"clients[{index}].rate": f"{math.ceil(rate / factor)}/s" for index, rate in rates.items() if factor > 1}
-
-
-def shortened(scenario: Json, plan: Json) -> Json:
-    """Returns a plan that Kafka plays in about a minute. Each start of a node costs as much as 20 simulated seconds."""
-    faults, until = plan.get("timeline", []), scenario.get("until", {})
-    end = int(min(seconds(until.get("time", "60s")), FAULTS_S + min((seconds(fault["at"]) for fault in faults), default=0)))
-    clients = {client["id"] for client in scenario["clients"]}
-    restarts = [fault for fault in faults if fault["kind"] in RESTARTING and fault.get("node") not in clients]
-    timeline = [{**fault, "for": f"{FULL_DISK_S}s"} if fault["kind"] == "disk_full" else fault for fault in faults
-                if seconds(fault["at"]) < end and (fault not in restarts or fault["at"] == restarts[0]["at"])]
-    settings = {**plan["set"], **slowed(scenario), "until.time": f"{end}s", "until.settle": f"{SETTLE_S}s"}
-    for topic in ("offsets.topic", "transaction.state.log", "share.coordinator.state.topic"):
-        if f"{topic}.num.partitions" not in scenario["cluster"].get("config", {}):
-            settings[f"cluster.config.{topic}.num.partitions"] = INTERNAL_PARTITIONS
-    settings.update({f"clients[{index}].start": f"{end - 1}s" for index, client in enumerate(scenario["clients"])
-                     if seconds(client.get("start", "")) >= end})
-    if "operations" in scenario:
-        settings["operations"] = [each for each in scenario["operations"] if seconds(each.get("at", "")) < end]
-    return {**plan, "timeline": timeline, "set": settings}
-
-
-def prepare(faultline: str, name: str, text: str, is_full: bool = False) -> Case:
+def prepare(faultline: str, name: str, text: str) -> Case:
     plan = json.loads(ask(faultline, "run", "-", "--plan-out", "-", text=text))
     drawn = plan.get("set", {})
     settings = [f"--set={path}={json.dumps(value)}" for path, value in drawn.items()]
     printed = ask(faultline, "lint", "-", "--canonical", *settings, text=text).splitlines()
     scenario = json.loads("".join(printed[printed.index("{"):]))  # after the warnings
     plan["set"] = {**drawn, **pinned(scenario), "rules": KAFKA, "cluster.whims": False}
-    nodes = len(scenario["cluster"]["brokers"]) + len(scenario["cluster"].get("controllers", []))
-    return Case(name, text, plan if is_full else shortened(scenario, plan), nodes)
+    return Case(name, text, plan)
 
 
 def outcome_of(run: Json) -> Json:
@@ -120,7 +87,11 @@ def outcome_of(run: Json) -> Json:
               for what, kind in (("writes", "producer"), ("reads", "consumer"))}
     stalls.update({stall["what"]: [stall["ms"], stall["cause"]] for stall in sorted(run["stalls"], key=lambda each: each["ms"])})
     controllers = [reign["leader"] for reign in run["leaders"].get("controller", []) if reign["leader"]]
-    return {"damage": {kind: count for kind, count in damage.items() if count}, "stalls": stalls,
+    producers = {name: each for name, each in run["account"].items() if each["type"] == "producer"}
+    silences = {name: each["longest_silence_ms"] for name, each in producers.items()}
+    silences["consumers"] = max((each["longest_silence_ms"] for each in clients if each["type"] == "consumer"), default=0)
+    return {"damage": {kind: count for kind, count in damage.items() if count}, "stalls": stalls, "silences": silences,
+            "lost": {name: each["lost"] for name, each in producers.items() if each["lost"]},
             "controller": controllers[0] if controllers else "", "unknown": run["report"]["why_unknown"]}
 
 
@@ -148,13 +119,21 @@ def play_on_kafka(options: argparse.Namespace, case: Case) -> Json:
     return play(options, case, *words)
 
 
-def play_ours(options: argparse.Namespace, case: Case, controller: str) -> Json:
-    """Uses the first seed that elects the same first controller as Kafka, because the faults may hit it."""
-    for seed in range(case.plan["seed"], case.plan["seed"] + SEEDS_MAX):
-        ours = play(options, case, "--seed", str(seed))
-        if not controller or ours.get("controller", "") in ("", controller):
-            break
-    return ours
+def play_ours(options: argparse.Namespace, case: Case, controller: str) -> list[Json]:
+    """Plays the first seeds that elect the same first controller as Kafka, because the faults may hit it. A failure ends the list."""
+    settings = {**case.plan["set"], **dict(options.set)}
+    whole = dataclasses.replace(case, plan={**case.plan, "set": settings})
+    start = dataclasses.replace(case, plan={**case.plan, "timeline": [], "set": {**settings, **ONLY_THE_START}})
+    ours: list[Json] = []
+    for seed in map(str, range(1, SEEDS_MAX + 1)):
+        if controller and play(options, start, "--seed", seed).get("controller", "") not in ("", controller):
+            continue
+        outcome = play(options, whole, "--seed", seed)
+        if not controller or outcome.get("controller", "") in ("", controller):
+            ours.append(outcome)
+        if "failed" in outcome or len(ours) == SEEDS:
+            return ours
+    return [{"failed": f"only {len(ours)} of {SEEDS_MAX} seeds elect {controller}"}]
 
 
 def refusal(faultline: str, case: Case) -> str:
@@ -165,6 +144,7 @@ def refusal(faultline: str, case: Case) -> str:
 
 
 def differences(ours: Json, real: Json) -> list[str]:
+    """Compares two single runs coarsely: kinds of damage, causes, and waits within a quarter or three seconds."""
     found = sorted(set(ours["damage"]) ^ set(real["damage"]))
     for what in sorted({*ours["stalls"], *real["stalls"]}):
         (own_ms, own_cause), (ms, cause) = (side["stalls"].get(what, [STALL_MS, ""]) for side in (ours, real))
@@ -175,18 +155,60 @@ def differences(ours: Json, real: Json) -> list[str]:
     return found + ["verdict"] * (bool(ours["unknown"]) != bool(real["unknown"]))
 
 
-def cell(outcome: Json) -> str:
-    damage = [kind if kind.startswith("broken") else f"{count} {kind}" for kind, count in outcome["damage"].items()]
-    stalls = [f"{what} 8 s or more" if ms == STALL_MS and not cause else f"{what} {ms / 1000:.1f} s {cause}".strip()
-              for what, (ms, cause) in outcome["stalls"].items() if ms >= 1000]
-    return ", ".join(damage + stalls + ["proves nothing"] * bool(outcome["unknown"])) or "nothing"
+def share_alike(ours: list[Json]) -> float:
+    """Returns the share of the pairs of seeds without a difference."""
+    pairs = list(itertools.permutations(ours, 2))
+    return sum(not differences(*pair) for pair in pairs) / len(pairs)
 
 
-def extent(plan: Json) -> str:
-    settings = plan.get("set", {})
-    if "until.time" in settings:
-        return f"first {settings['until.time'].removesuffix('s')} s"
-    return "lighter" if any(key.endswith((".rate", ".settle")) for key in settings) else "all"
+@dataclasses.dataclass
+class Figure:
+    """A count or a wait: its value on Kafka, and its range on Faultline's broker."""
+    name: str
+    real: float
+    low: float
+    high: float
+    is_wait: bool
+
+    def is_inside(self) -> bool:
+        """The margin is at least one second or record, but never reaches from no damage to some."""
+        if not self.is_wait and bool(self.real) not in (bool(self.low), bool(self.high)):
+            return False
+        return self.low - max(1, self.low * MARGIN) <= self.real <= self.high + max(1, self.high * MARGIN)
+
+    def __str__(self) -> str:
+        real, low, high = (f"{value:.{int(self.is_wait)}f}" for value in (self.real, self.low, self.high))
+        return f"{self.name} {real}{' s' * self.is_wait} ({low if low == high else f'{low}..{high}'})"
+
+
+def counts_of(outcome: Json) -> dict[str, float]:
+    return {**{kind: 1 if kind.startswith("broken") else count for kind, count in outcome["damage"].items()},
+            **{f"lost by {name}": count for name, count in outcome["lost"].items()}}
+
+
+def waits_of(outcome: Json) -> dict[str, float]:
+    return {**{what: ms / 1000 for what, (ms, _) in outcome["stalls"].items()},
+            **{f"silence of {name}": ms / 1000 for name, ms in outcome["silences"].items()}}
+
+
+def figures(ours: list[Json], real: Json) -> list[Figure]:
+    found = []
+    for values_of, absent in ((counts_of, 0.0), (waits_of, STALL_MS / 1000)):
+        runs = [values_of(each) for each in (real, *ours)]
+        for name in dict.fromkeys(itertools.chain(*runs)):
+            value, *own = (run.get(name, absent) for run in runs)
+            found.append(Figure(name, value, min(own), max(own), values_of is waits_of))
+    return found
+
+
+def outside(ours: list[Json], real: Json) -> list[str]:
+    """Returns the figures of Kafka outside their range, and the causes and the verdict that no seed shares."""
+    found = [str(each) for each in figures(ours, real) if not each.is_inside()]
+    for what, (_, cause) in real["stalls"].items():
+        causes = {each["stalls"].get(what, [0, ""])[1] for each in ours} - {""}
+        if cause and causes and cause not in causes:
+            found.append(f"cause for {what} {cause} ({', '.join(sorted(causes))})")
+    return found + ["verdict"] * all(bool(each["unknown"]) != bool(real["unknown"]) for each in ours)
 
 
 def load_kept() -> dict[str, Json]:
@@ -200,16 +222,16 @@ def keep(case: Case, real: Json) -> None:
 
 
 def row_of(options: argparse.Namespace, case: Case, replay: str) -> list[str]:
-    """Returns the result, how much was played, and the outcomes of both brokers. `replay` says when Kafka plays."""
+    """Returns the cells after the scenario's name. `replay` says when Kafka plays."""
     if key := refusal(options.faultline, case):
-        return [f"refused: `{key}`", "", "", ""]
+        return [f"refused: `{key}`", "", ""]
     kept = load_kept().get(case.name, {})
     if replay != "all" and kept.get("digest") == case.digest():
         row = judge(options, dataclasses.replace(case, plan=kept["plan"]), kept["outcome"])
-        if replay == "none" or row[0] == "agree" or (replay == "missing" and row[0].startswith("differ")):
+        if replay == "none" or row[0] in INSIDE or (replay == "missing" and "failed" not in kept["outcome"]):
             return row
     if replay == "none":
-        return ["not played", "", "", ""]
+        return ["not played", "", ""]
     real = play_on_kafka(options, case)
     if options.write:
         keep(case, real)
@@ -217,35 +239,53 @@ def row_of(options: argparse.Namespace, case: Case, replay: str) -> list[str]:
 
 
 def judge(options: argparse.Namespace, case: Case, real: Json) -> list[str]:
-    ours = real if "failed" in real else play_ours(options, case, real["controller"])
-    if "failed" in ours:
-        return [f"not played: {ours['failed']}", "", "", ""]
-    found = differences(ours, real)
-    return [f"differ: {', '.join(found)}" if found else "agree", extent(case.plan), cell(ours), cell(real)]
+    """Noise never excuses a figure outside its range. It only keeps a scenario from counting as an agreement."""
+    ours = [real] if "failed" in real else play_ours(options, case, real["controller"])
+    if "failed" in ours[-1]:
+        return [f"not played: {ours[-1]['failed']}", "", ""]
+    found, alike = outside(ours, real), share_alike(ours)
+    main = [str(each) for each in figures(ours, real) if each.name in ("lost", "writes", "silence of consumers") and each.high]
+    return ["differ" if found else "agree" if alike >= 0.5 else "too noisy", f"{int(alike * 100)}%", "; ".join(found or main)]
 
 
-def table(rows: dict[str, list[str]]) -> str:
-    def agreeing(played: str) -> str:
-        results = [row[0] for row in rows.values() if row[1].startswith(played)]
-        return f"{results.count('agree')} of {len(results)}"
-
-    counts = collections.Counter(row[0].split(":")[0] for row in rows.values())
-    return "\n".join([f"Of {len(rows)}: {', '.join(f'{count} {result}' for result, count in sorted(counts.items()))}.",
-                      f"Of the whole runs, {agreeing('all')} agree; of the lighter ones, {agreeing('lighter')}; of the shortened ones, {agreeing('first')}.",
-                      f"In {sum(row[2:] == ['nothing'] * 2 for row in rows.values())} of those that agree, nothing happens with either broker.", "",
-                      "| scenario | result | played | Faultline's broker | Apache Kafka |", "|---|---|---|---|---|",
-                      *(f"| {' | '.join([name, *rows[name]])} |" for name in sorted(rows, key=lambda each: (rows[each][0][0], each)))])
+def agreement(rows: Rows) -> str:
+    results = [row[0] for row in rows.values()]
+    return f"{results.count('agree')} of {results.count('agree') + results.count('differ')} scenarios"
 
 
-def compare(options: argparse.Namespace) -> dict[str, list[str]]:
-    """Plays the scenarios of --only in that order, or all, the cheap ones first."""
+def table(rows: Rows) -> str:
+    def line(name: str) -> str:
+        *cells, shown = rows[name]
+        parts = shown.split("; ")
+        return f"| {' | '.join([name, *cells, '; '.join(parts[:3] + ['and more'] * (len(parts) > 3))])} |"
+
+    noisy = sum(row[0] == "too noisy" for row in rows.values())
+    return "\n".join([f"The brokers agree in **{agreement(rows)}**. Too noisy to tell, and not counted: {noisy}.", "",
+                      f"| {' | '.join(HEADER)} |", "|---|---|---|---|",
+                      *map(line, sorted(rows, key=lambda name: (not rows[name][1], rows[name][0], name)))])
+
+
+def rows_in(text: str) -> Rows:
+    """Reads what `table` returned."""
+    lines = [[cell.strip() for cell in line.split("|")[1:-1]] for line in text.splitlines() if line.startswith("| ")]
+    return {cells[0]: cells[1:] for cells in lines[1:]}
+
+
+def is_default(name: str) -> bool:
+    return ":" in name or name in SCENARIOS
+
+
+def compare(options: argparse.Namespace) -> Rows:
+    """Plays the scenarios of --only in that order, or the default ones."""
     texts = shipped(options.faultline)
-    names = options.only.split(",") if options.only else list(texts)
-    if unknown := [name for name in names if name not in texts]:
-        sys.exit(f"--only {unknown[0]}: expected some of {', '.join(texts)}")
-    cases = [prepare(options.faultline, name, texts[name], options.full) for name in names]
+    known = [*texts, *(f"review:{name}" for name in beside_review.FAILURES)]
+    names = options.only.split(",") if options.only else list(filter(is_default, known))
+    if unknown := [name for name in names if name not in known]:
+        sys.exit(f"--only {unknown[0]}: expected some of {', '.join(known)}")
+    if any(name not in texts for name in names):
+        texts.update({f"review:{name}": text for name, text in beside_review.scenarios(options.faultline).items()})
     rows = {}
-    for case in cases if options.only else sorted(cases, key=lambda each: each.nodes):
-        rows[case.name] = row_of(options, case, options.replay)
-        print(" | ".join([case.name, *rows[case.name]]), file=sys.stderr, flush=True)
+    for name in names:
+        rows[name] = row_of(options, prepare(options.faultline, name, texts[name]), options.replay)
+        print(" | ".join([name, *rows[name]]), file=sys.stderr, flush=True)
     return rows
