@@ -26,6 +26,7 @@ struct CheckOptions {
   bool twice = false;         // run each seed twice in this process
   bool json = false;
   bool verbose = false;     // also print what was reached inside the broker
+  uint64_t repeats = 5;     // other seeds with which each finding of episodes is played
   bool each_place = false;  // instead of seeds: one kill at each kind of place of the applications
   bool until_interrupted = false;  // an endless campaign, in the folder `out`
 };

@@ -45,14 +45,16 @@ std::string failure_text(const std::string& signature) {
 }
 
 std::string groups_text(const search::Results& results, const search::Summary& summary,
-                        const Console& console) {
-  constexpr size_t kGroupsShown = 10;
+                        size_t shown_max, const Console& console) {
   std::string text;
-  for (size_t i = 0; i < std::min(summary.groups.size(), kGroupsShown); ++i) {
+  for (size_t i = 0; i < std::min(summary.groups.size(), shown_max); ++i) {
     const search::Group& group = summary.groups[i];
     text += fmt::format(
         "  {} {}\n", console.styled(Style::kRed, fmt::format("{:>9}", grouped(group.count) + "x")),
-        wrapped(failure_text(group.signature), console.columns, 12));
+        wrapped(group.bug.empty() ? failure_text(group.signature)
+                                  : fmt::format("known: {}; breaks {}", group.bug,
+                                                shrink::property_of(group.signature)),
+                console.columns, 12));
     const bool is_known = ("crash: " + group.detail).starts_with(group.signature);
     if (!group.detail.empty() && !is_known)
       text += fmt::format("            {}\n", wrapped(group.detail, console.columns, 12));
@@ -64,9 +66,9 @@ std::string groups_text(const search::Results& results, const search::Summary& s
         fmt::format("            seed{} {}{}\n", plural(group.count), seeds, is_more ? ", .." : "");
     text += fmt::format("  see       {}\n", search::run_command(results, group.seeds.front()));
   }
-  if (summary.groups.size() > kGroupsShown)
+  if (summary.groups.size() > shown_max)
     text += fmt::format("            and {} more kinds of failure\n",
-                        summary.groups.size() - kGroupsShown);
+                        summary.groups.size() - shown_max);
   return text;
 }
 
@@ -219,7 +221,12 @@ std::string campaign_text(const scenarios::Scenario& scenario, const search::Res
   uint64_t episodes = 0;
   for (const auto& [seed, outcome] : results.outcomes) episodes += outcome.episodes;
   if (episodes > 0) text += fmt::format("  episodes  {} played\n", grouped(episodes));
-  text += groups_text(results, summary, console);
+  if (scenario.faults.has_episodes() && results.symptom.empty()) {
+    const auto fresh = std::ranges::count(summary.groups, "", &search::Group::bug);
+    text +=
+        fmt::format("  findings  known: {}, new: {}\n", std::ssize(summary.groups) - fresh, fresh);
+  }
+  text += groups_text(results, summary, episodes > 0 ? 100 : 10, console);
   text += distribution_text(lines, console) + faults_text(summary);
   text += cluster_text(summary) + rules_text(scenario, console, is_verbose);
   return is_verbose ? text + coverage_text(summary, console) : text;

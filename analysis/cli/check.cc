@@ -315,14 +315,6 @@ void record_failures(const CheckOptions& options, const Job& job, const search::
                             job.scenario.sites.empty() ? "why" : "replay", shell_quoted(run)));
 }
 
-// Programs and shards get files only with --out: `check --resume` writes those of merged results.
-bool save_findings(const CheckOptions& options, const Job& job, const Console& console) {
-  const bool prints = !options.fingerprints && !options.json;
-  if (options.out.empty() && (!prints || !options.shard.empty())) return true;
-  return write_findings(job.scenario, job.results, options.out.empty() ? "findings" : options.out,
-                        prints, console);
-}
-
 // Returns the limit that --resume needs again if the seeds have no end.
 std::string limit_text(const CheckOptions& options, const search::SeedPlan& seeds) {
   if (seeds.last) return {};
@@ -417,7 +409,8 @@ Exit check(const CheckOptions& options, const Console& console) {
   guard.reset();
   show_crashes(*job, summary, console);
   if (job->scenario.faults.episodes == 0) record_failures(options, *job, summary, console);
-  if (!save_findings(options, *job, console) || !is_saved) return Exit::kNoInput;
+  if (!write_findings(job->scenario, job->results, options, console) || !is_saved)
+    return Exit::kNoInput;
   return campaign_exit(job->scenario, summary);
 }
 

@@ -226,8 +226,13 @@ void add_runs(CLI::App& app, Parsed& parsed) {
             parsed.check.sets.push_back("faults.episodes=" + std::to_string(count));
           },
           "Play so many rounds of faults in each run, each with recovery and a judgement. Findings "
-          "become short scenarios in the folder --out [findings]")
+          "become short scenarios and folders for tickets, in --out [findings]")
       ->check(CLI::Range(1, 1000));
+  check
+      ->add_option("--repeats", parsed.check.repeats,
+                   "Play each finding of episodes with so many other seeds, to tell how often it "
+                   "reproduces [5]")
+      ->check(CLI::Range(0, 1000));
   check->add_flag("--each-place", parsed.check.each_place,
                   "Kill each application once at every kind of place: before and after each sync, "
                   "rename, request and response");

@@ -8,6 +8,9 @@
 
 #include "analysis/cli/applications.h"
 #include "analysis/cli/file_bytes.h"
+#include "analysis/cli/processors.h"
+#include "analysis/cli/ticket.h"
+#include "analysis/search/campaign.h"
 #include "analysis/search/findings.h"
 #include "analysis/search/short_finding.h"
 #include "analysis/support/output/shell_text.h"
@@ -15,34 +18,71 @@
 
 namespace faultline::cli {
 
-bool write_findings(const scenarios::Scenario& scenario, const search::Results& results,
-                    const std::string& folder, bool prints, const Console& console) {
-  // The earlier the episode, the cheaper the attempts.
-  std::map<std::string, std::pair<uint64_t, const search::EpisodeFinding*>> earliest;
-  for (const auto& [seed, outcome] : results.outcomes)
-    for (const search::EpisodeFinding& each : outcome.findings)
-      if (auto& known = earliest[each.signature];
-          known.second == nullptr || each.episode < known.second->episode)
-        known = {seed, &each};
-  for (const auto& [signature, found] : earliest) {
-    const auto& [seed, finding] = found;
-    ::mkdir(folder.c_str(), 0777);  // can_save() reports why it fails
-    // The end of the name tells findings of other runs apart.
-    std::string path = folder + "/" + search::file_name_of(signature, {});
-    path.insert(
-        path.rfind('.'),
-        fmt::format("-{:04x}",
-                    stream_id(signature + results.outcomes.at(seed).fingerprint) & 0xffffU));
-    if (struct stat file{}; ::stat(path.c_str(), &file) != 0) {
-      if (!can_save(path, Content::kScenario, console)) return false;
+static search::Results with_other_seeds(const scenarios::Scenario& scenario,
+                                        const CheckOptions& options) {
+  search::Results others;
+  if (options.repeats == 0) return others;
+  const uint64_t first = scenario.seed > options.repeats ? 1 : scenario.seed + 1;
+  others.seeds = {.first = first, .last = first + options.repeats - 1};
+  search::CampaignOptions campaign{.jobs = jobs_or_all(options.jobs)};
+  campaign.hang_ms += std::ssize(scenario.faults.timeline) * 60'000;
+  search::run_campaign(
+      others, [&](uint64_t seed) { return search::play(scenario, seed, {.coverage = false}); },
+      campaign);
+  return others;
+}
+
+static bool write_ticket(const std::string& folder, const std::map<std::string, std::string>& files,
+                         const Console& console) {
+  ::mkdir(folder.c_str(), 0777);
+  for (const auto& [name, contents] : files)
+    if (const Result<> written = write_file(folder + "/" + name, contents); !written) {
       console.complain(
-          fmt::format("shortening the finding of seed {}, episode {}\n", seed, finding->episode));
-      const scenarios::Scenario made = search::shorten(scenario, seed, *finding);
-      if (!save(path, Content::kScenario, scenarios::to_json(made), console)) return false;
+          fmt::format("faultline: cannot write {}/{}: {}\n", folder, name, written.error().detail));
+      return false;
+    }
+  return true;
+}
+
+bool write_findings(const scenarios::Scenario& scenario, const search::Results& results,
+                    const CheckOptions& options, const Console& console) {
+  // Programs and shards get files only with --out: `check --resume` writes those of merged results.
+  const bool prints = !options.fingerprints && !options.json;
+  if (options.out.empty() && (!prints || !options.shard.empty() || scenario.faults.episodes == 0))
+    return true;
+  const std::string folder = options.out.empty() ? "findings" : options.out;
+  // The earlier the episode, the cheaper the attempts.
+  std::map<std::pair<bool, std::string>, std::pair<const search::Outcome*, search::Diagnosis>>
+      earliest;
+  for (const auto& [seed, outcome] : results.outcomes)
+    for (const search::Diagnosis& each :
+         outcome.is_failure() ? diagnose(outcome) : std::vector<search::Diagnosis>{})
+      if (auto& best = earliest[{!each.bug.empty(), each.key()}];
+          best.first == nullptr || each.finding.episode < best.second.finding.episode)
+        best = {&outcome, each};
+  for (const auto& [key, best] : earliest) {
+    const auto& [outcome, found] = best;
+    ::mkdir(folder.c_str(), 0777);  // can_save() reports why it fails
+    // The end of the name tells findings of other runs and causes apart.
+    std::string ticket = folder + "/" + search::file_name_of(found.finding.signature, {});
+    ticket.resize(ticket.rfind('.'));
+    ticket += fmt::format("-{:04x}", stream_id(found.key() + outcome->fingerprint) & 0xffffU);
+    const std::string path = ticket + ".json";
+    if (struct stat file{};
+        ::stat(path.c_str(), &file) != 0 || ::stat(ticket.c_str(), &file) != 0) {
+      if (!can_save(path, Content::kScenario, console)) return false;
+      console.complain(fmt::format("shortening the finding of seed {}, episode {}\n", outcome->seed,
+                                   found.finding.episode));
+      const search::ShortFinding made = search::shorten(scenario, *outcome, found);
+      if (!write_ticket(ticket, ticket_files(found, made, with_other_seeds(made.scenario, options)),
+                        console) ||
+          !save(path, Content::kScenario, scenarios::to_json(made.scenario), console))
+        return false;
     }
     if (prints)
-      console.print(
-          fmt::format("  finding   faultline run {}{}\n", shell_quoted(path), apps_again(console)));
+      console.print(fmt::format(
+          "  finding   faultline run {}{}\n            {}; for a ticket: {}/\n", shell_quoted(path),
+          permission_for(scenario), found.bug.empty() ? "new" : "known", ticket));
   }
   return true;
 }

@@ -15,6 +15,7 @@
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/search/crash.h"
 #include "analysis/search/outcome.h"
+#include "analysis/search/paused_threads.h"
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
 #include "broker/base/version.h"
@@ -187,6 +188,7 @@ Exit replay(const ReplayOptions& options, const Console& console) {
   const scenarios::Scenario played = scenarios::played_by(run_options.seed, *scenario);
   scenarios::QueueAccounts queues(played, &files);
   run_options.observer = &queues;
+  run_options.paused = search::paused_in(recorded_run->info);
   if (scenario->schedule == scenarios::Schedule::kRandom)
     run_options.choices = recorded_run->choices;
   const std::optional<scenarios::Branch> branch = why::branch_of(*recorded_run);

@@ -55,6 +55,9 @@ std::string without_times(std::string checkpoint) {
   while (const auto batch = wire::batch_at_start(left)) {
     const std::span<uint8_t> whole = left.subspan(0, batch->size());
     std::ranges::fill(whole.subspan(kTimesBegin, kTimesEnd - kTimesBegin), uint8_t{0});
+    // The header of a snapshot ends with a time, and two empty lists.
+    if (batch->is_control() && left.size() == checkpoint.size())
+      std::ranges::fill(whole.last(sizeof(int64_t) + 2), uint8_t{0});
     wire::seal_batch(whole);
     left = left.subspan(whole.size());
   }
@@ -156,7 +159,7 @@ Result<scenarios::BrokerSoftware> find_release(std::string_view version) {
   TRY_ASSIGN(const KafkaRelease release, find_kafka(version));
   scenarios::BrokerSoftware software = unprepared(release);
   const fs::path prepared = prepared_folder(release, software.words);
-  software.bootstrap = contents_of(prepared / kBootstrap);
+  software.bootstrap = without_times(contents_of(prepared / kBootstrap));
   if (software.bootstrap.empty()) {
     TRY_ASSIGN(software.bootstrap, make_bootstrap(release));
   }

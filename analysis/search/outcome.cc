@@ -54,7 +54,11 @@ Outcome read(const Json& json) {
   outcome.episodes = json.value("episodes", uint64_t{0});
   for (const Json& each : json.value("findings", Json::array()))
     outcome.findings.push_back({each.at("signature").get<std::string>(), each.value("detail", ""),
-                                each.value("episode", int64_t{0})});
+                                each.value("episode", int64_t{0}),
+                                each.value("signs", std::set<std::string>{}),
+                                each.value("detected_ns", int64_t{0})});
+  outcome.releases = json.value("releases", std::set<std::string>{});
+  outcome.paused = json.value("paused", "");
   return outcome;
 }
 
@@ -97,8 +101,13 @@ std::string to_json(const Outcome& outcome) {
   put(json, "remarks", outcome.remarks);
   put(json, "episodes", outcome.episodes);
   for (const EpisodeFinding& each : outcome.findings)
-    json["findings"].push_back(
-        Json{{"signature", each.signature}, {"detail", each.detail}, {"episode", each.episode}});
+    json["findings"].push_back(Json{{"signature", each.signature},
+                                    {"detail", each.detail},
+                                    {"episode", each.episode},
+                                    {"signs", each.signs},
+                                    {"detected_ns", each.detected_ns}});
+  put(json, "releases", outcome.releases);
+  put(json, "paused", outcome.paused);
   put(json, "marks", outcome.marks);
   put(json, "log_states", outcome.log_states);
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -34,7 +34,10 @@ struct EpisodeFinding {
   std::string signature;
   std::string detail;
   int64_t episode = 0;
+  std::set<std::string> signs{};  // of its cause: see signs.h
+  int64_t detected_ns = 0;
 };
+std::string detail_of(const check::Finding& finding);
 
 struct Outcome {
   uint64_t seed = 0;
@@ -58,6 +61,9 @@ struct Outcome {
   int64_t catch_up_ns = 0;  // the longest, if the load was measured
   uint64_t episodes = 0;    // that were played
   std::vector<EpisodeFinding> findings;
+  // With findings: the releases of Kafka that have run, or whose rules have, and paused_text().
+  std::set<std::string> releases;
+  std::string paused;
   check::Harm harm;
   std::set<std::string> remarks;  // see report::remarks_of()
 
@@ -75,19 +81,22 @@ Result<Outcome> outcome_from_json(std::string_view line);
 struct PlayOptions {
   bool twice = false;    // run the seed again and compare
   bool coverage = true;  // fill marks and log_states
-  // Folder for the run files of failures, without their events; empty: write none.
+  // Folder for the run files of failures, with their events only for episodes on real programs;
+  // empty: write none.
   std::string runs_dir;
   bool json = false;  // fill Played::report
   // Returns how a run shows a symptom, in words, or an empty string if it does not. If this is set,
   // only the runs that show the symptom are unexpected.
   std::function<std::string(const scenarios::RunResult&)> symptom;
   std::string symptom_name;
+  bool records = false;  // fill Played::run
 };
 
 struct Played {
   Outcome outcome;
   std::string report;  // the run as `faultline run --json` prints it
   ProgramFiles program_files{};
+  Slice run{};  // as a file, with its events; workers do not send it
 };
 
 // Runs one seed in this process.

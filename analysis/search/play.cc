@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "analysis/search/coverage.h"
+#include "analysis/search/known_bugs.h"
 #include "analysis/search/outcome.h"
+#include "analysis/search/paused_threads.h"
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/outcome_text.h"
 #include "analysis/support/output/whole_file.h"
@@ -14,6 +16,7 @@
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/software.h"
 #include "sim/trace/print.h"
 #include "sim/trace/run_file.h"
 
@@ -28,23 +31,13 @@ const check::Finding* first_finding(const check::CheckReport& report,
   return nullptr;
 }
 
-std::string detail_of(const check::Finding& finding) {
-  return finding.subject.to_string() + ": " + finding.observed +
-         (finding.expected.empty() ? "" : "; expected " + finding.expected);
-}
-
-// Returns each exception, and the most important violation of each episode: others follow from it.
-std::vector<EpisodeFinding> findings_of(const scenarios::RunResult& result) {
-  std::vector<EpisodeFinding> findings;
-  std::set<int64_t> episodes;
-  for (const std::string& signature : shrink::signatures_of(result.report)) {
-    const check::Finding& finding = *first_finding(result.report, signature);
-    const int64_t episode = scenarios::episode_of(result.episodes, finding);
-    if (finding.kind == check::Finding::Kind::kViolation &&
-        (episodes.insert(episode).second || shrink::property_of(signature) == "Ep2"))
-      findings.push_back({signature, detail_of(finding), episode});
-  }
-  return findings;
+void note_findings(const scenarios::RunResult& result, const Signs& signs, Outcome& outcome) {
+  outcome.findings = findings_of(result, signs);
+  if (outcome.findings.empty()) return;
+  outcome.paused = paused_text(result.paused);
+  outcome.releases = signs.releases();
+  const std::string_view rules = scenarios::kafka_version(result.report.rules);
+  if (result.played.cluster.has_own_brokers() && !rules.empty()) outcome.releases.emplace(rules);
 }
 
 // Describes why the run is not what the scenario expects.
@@ -86,6 +79,11 @@ std::string failed_requests_json(const scenarios::RunResult& result) {
 
 }  // namespace
 
+std::string detail_of(const check::Finding& finding) {
+  return finding.subject.to_string() + ": " + finding.observed +
+         (finding.expected.empty() ? "" : "; expected " + finding.expected);
+}
+
 Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& result) {
   sim::RunInfo info{.scenario = scenarios::to_json(scenario),
                     .seed = result.seed,
@@ -97,6 +95,7 @@ Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& resu
     info.more.emplace_back(sim::node_key(node.value), name);
   for (const std::string& signature : shrink::signatures_of(result.report))
     info.more.emplace_back("finding", signature);
+  if (!result.paused.empty()) info.more.emplace_back(kPausedKey, paused_text(result.paused));
   const sim::RunFile file =
       sim::make_run(std::move(info), result.choices, std::move(*result.recorder));
   return sim::encode_run(file);
@@ -148,8 +147,16 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   CoverageObserver coverage;
   scenarios::RunOptions run_options{.seed = seed};
   if (options.coverage) run_options.observer = &coverage;
-  ProgramFilesObserver read(scenario.cluster.nodes().size(), run_options.observer);
+  ProgramFilesObserver read(
+      scenario.host == nullptr ? 0 : played_by(seed, scenario).cluster.nodes().size(),
+      run_options.observer);
   if (scenario.host != nullptr) run_options.observer = &read;
+  Signs signs(run_options.observer);
+  const bool has_episodes = scenario.faults.has_episodes();
+  if (has_episodes) run_options.observer = &signs;
+  // It would take minutes to play such a run again.
+  run_options.keep_events =
+      options.records || (has_episodes && scenario.host != nullptr && !options.runs_dir.empty());
   scenarios::RunResult result = scenarios::run_scenario(scenario, run_options);
   Played played;
   played.program_files = read.files();
@@ -183,8 +190,8 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     if (!outcome.is_expected) outcome.signature = options.symptom_name;
   } else if (!outcome.is_expected) {
     describe_failure(result.report, outcome);
-    if (scenario.faults.episodes > 0) outcome.findings = findings_of(result);
   }
+  if (has_episodes && !options.symptom) note_findings(result, signs, outcome);
   if (options.json) played.report = run_json(scenario.name, result);
   if (options.twice) {
     const scenarios::RunResult again = scenarios::run_scenario(scenario, {.seed = seed});
@@ -193,6 +200,7 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   }
   if (outcome.is_failure() && !options.runs_dir.empty())
     (void)save_run(scenario, result, options.runs_dir);  // record_failure() reports why it fails
+  if (options.records) played.run = record_run(scenario, result);
   const auto spent = std::chrono::steady_clock::now() - begin;
   outcome.wall_us = std::chrono::duration_cast<std::chrono::microseconds>(spent).count();
   return played;

@@ -7,18 +7,23 @@
 #include <fmt/format.h>
 
 #include "analysis/search/coverage.h"
+#include "analysis/search/known_bugs.h"
 #include "broker/base/utf8.h"
 
 namespace faultline::search {
 namespace {
 
 void add_to_group(const Outcome& outcome, std::map<std::string, Group>& groups) {
-  std::vector<EpisodeFinding> findings = outcome.findings;
-  if (findings.empty() || outcome.diverged) findings.push_back({outcome.signature, outcome.detail});
-  for (const EpisodeFinding& each : findings) {
-    Group& group = groups[each.signature];
-    group.signature = each.signature;
-    if (++group.count == 1) group.detail = each.detail;
+  std::vector<Diagnosis> findings = diagnose(outcome);
+  if (findings.empty() || outcome.diverged)
+    findings.push_back({{outcome.signature, outcome.detail}, {}});
+  for (const Diagnosis& each : findings) {
+    Group& group = groups[each.key()];
+    if (++group.count == 1) {
+      group.signature = each.finding.signature;
+      group.detail = each.finding.detail;
+      group.bug = each.bug;
+    }
     if (group.seeds.size() < Group::kSeedsMax) group.seeds.push_back(outcome.seed);
   }
 }
@@ -102,7 +107,8 @@ Summary summarise(const Results& results) {
   }
   for (auto& [signature, group] : groups) summary.groups.push_back(std::move(group));
   std::ranges::sort(summary.groups, [](const Group& a, const Group& b) {
-    return std::tie(b.count, a.signature) < std::tie(a.count, b.signature);
+    return std::tuple(!a.bug.empty(), b.count, a.signature, a.bug) <
+           std::tuple(!b.bug.empty(), a.count, b.signature, b.bug);
   });
   return summary;
 }

@@ -12,12 +12,13 @@
 
 namespace faultline::search {
 
-// Failures with the same signature.
+// Failures with the same signature, or of the same known bug.
 struct Group {
   std::string signature;
   uint64_t count = 0;
   std::vector<uint64_t> seeds;  // the first kSeedsMax
   std::string detail;           // of the first seed
+  std::string bug{};            // its title, if it is known
   static constexpr size_t kSeedsMax = 5;
 };
 
@@ -31,7 +32,7 @@ struct Summary {
   uint64_t unexpected = 0;  // includes crashes and diverged runs
   uint64_t lost_permitted = 0;
   uint64_t runs_with_loss = 0;
-  std::vector<Group> groups;  // most frequent first
+  std::vector<Group> groups;  // known bugs last; otherwise the most frequent first
   std::map<std::string, uint64_t> unknown_because;
 
   std::map<scenarios::PlanClass, uint64_t> plans;

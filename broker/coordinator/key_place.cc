@@ -19,9 +19,7 @@ uint32_t take_code(std::string_view& text) {
   return code;
 }
 
-}  // namespace
-
-int32_t partition_of_key(std::string_view key, int32_t partitions) {
+uint32_t java_hash(std::string_view key) {
   const std::string text = log::readable_text(as_bytes(key));
   uint32_t hash = 0;
   for (std::string_view rest = text; !rest.empty();) {
@@ -29,7 +27,18 @@ int32_t partition_of_key(std::string_view key, int32_t partitions) {
     if (code >= 0x10000) hash = 31 * hash + (0xd800 + ((code - 0x10000) >> 10));
     hash = 31 * hash + (code < 0x10000 ? code : 0xdc00 + (code & 0x3ff));
   }
-  return static_cast<int32_t>(hash & 0x7fffffff) % partitions;
+  return hash;
+}
+
+}  // namespace
+
+int32_t partition_of_key(std::string_view key, int32_t partitions) {
+  return static_cast<int32_t>(java_hash(key) & 0x7fffffff) % partitions;
+}
+
+int32_t partition_in_kafka(std::string_view key, int32_t partitions) {
+  const uint32_t hash = java_hash(key);
+  return static_cast<int32_t>((hash > INT32_MAX ? 0 - hash : hash) & 0x7fffffff) % partitions;
 }
 
 }  // namespace faultline::coordinator

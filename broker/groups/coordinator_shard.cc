@@ -40,7 +40,7 @@ Task<Result<void>> CoordinatorShard::load(bool committed_only) {
 }
 
 const Offsets* CoordinatorShard::offsets_of(const std::string& group) const {
-  if (older_ && state_.high_watermark() < older_->end) {
+  if (is_ahead()) {
     const auto found = older_->offsets.find(group);
     return found == older_->offsets.end() ? nullptr : &found->second;
   }

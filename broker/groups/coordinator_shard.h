@@ -64,6 +64,8 @@ class CoordinatorShard {
   // `committed_only`: see GroupRules::load_committed_only.
   Task<Result<void>> load(bool committed_only);
   bool is_loaded() const { return state_.is_loaded(); }
+  // Returns whether it has loaded records that are not committed yet.
+  bool is_ahead() const { return older_ && state_.high_watermark() < older_->end; }
   // Returns the offsets that the group has committed; null if there are none.
   const Offsets* offsets_of(const std::string& group) const;
 

@@ -120,7 +120,7 @@ class GroupCoordinator {
                                  coordinator::TransactionPart part);
   Task<Error> end_transaction(int32_t partition, coordinator::TransactionPart marker,
                               Instant deadline);
-  // Returns whether a pending transaction may change the offset (KIP-447).
+  // Returns whether a pending transaction (KIP-447) or an uncommitted record may change the offset.
   bool is_unstable(const std::string& group, const OffsetKey& key) const;
   Task<Error> remove(std::string group);
   // Deletes offsets of a group. The caller must reject those of topics that members may be reading.

@@ -116,7 +116,7 @@ Task<wire::KafkaError> GroupCoordinator::end_transaction(int32_t partition,
 
 bool GroupCoordinator::is_unstable(const std::string& group, const OffsetKey& key) const {
   const CoordinatorShard* shard = shard_of(group);
-  return shard != nullptr && shard->staged.contains(group, key);
+  return shard != nullptr && (shard->is_ahead() || shard->staged.contains(group, key));
 }
 
 }  // namespace faultline::groups

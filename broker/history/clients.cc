@@ -48,6 +48,8 @@ template struct Codec<history::PolledInVain>;
 template struct Codec<history::BrokerStarted>;
 template struct Codec<history::SentAgain>;
 template struct Codec<history::OldTimestamp>;
+template struct Codec<history::ThreadBusy>;
+template struct Codec<history::TransactionWritten>;
 template struct Codec<history::IdsFound>;
 template struct Codec<history::TopicMissed>;
 template struct Codec<history::TasksAssigned>;

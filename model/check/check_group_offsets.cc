@@ -254,8 +254,9 @@ class CommitsChecker final : public PropertyChecker {
     };
     const bool may_be = std::ranges::any_of(
         values, [&](const Value& value) { return value.offset == found && !is_replaced(value); });
-    const auto kept = std::ranges::find_if(
-        values, [&](const Value& value) { return value.answered != 0 && value.answered < since; });
+    const auto kept = std::ranges::find_if(values, [&](const Value& value) {
+      return value.answered != 0 && value.answered < since && !is_replaced(value);
+    });
     if (may_be || (found < 0 && (kept == values.end() || expired_.contains(place)))) return;
     Finding regress = finding_in_group(moment, place, "committed-offset-found",
                                        found < 0 ? std::string("the group found none")

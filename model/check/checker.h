@@ -60,6 +60,8 @@ class PropertyChecker : public Checker {
     const bool is_new = ++result_.violations_of[finding.subject.name] == 1;
     if (++count <= PropertyResult::kFindingsMax || is_new)
       return result_.findings.push_back(std::move(finding));
+    if (result_.samples.size() < PropertyResult::kSamplesMax)
+      result_.samples.try_emplace({finding.since_ns / 100'000'000, finding.rule}, finding);
     Finding& latest = result_.latest_in[finding.subject.partition.topic];
     latest = std::move(finding);
   }

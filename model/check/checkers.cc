@@ -139,7 +139,7 @@ constexpr Row kRows[] = {
     {"I9", kCluster, make<make_ballots_checker>},
     {"Gp2", kAlways, make<make_group_changes_checker>},
     {"S4", kCluster, make<make_deletions_checker>},
-    {"B1 A1 A2 Ep1 Ep2 St1 St2 St3", 0,
+    {"B1 A1 A2 Ep1 Ep2 Ep3 Ep4 St1 St2 St3", 0,
      nullptr},  // in scenarios/harness/run, which knows plan, programs and streams
 };
 

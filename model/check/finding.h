@@ -62,6 +62,11 @@ struct PropertyResult {
   std::vector<Finding> findings;                    // the first of each kind; more are only counted
   std::map<ExemptionId, uint64_t> excused{};        // cases that were not judged
   std::map<std::string, Finding> latest_in{};  // by topic: the last violation that was only counted
+  // Samples of the violations that were only counted, so that a frequent bug hides no other one
+  // from a search. The key is the time since which one is true, in tenths of a second, and its
+  // rule.
+  static constexpr size_t kSamplesMax = 5000;
+  std::map<std::pair<int64_t, std::string>, Finding> samples{};
   int64_t too_short_ns = 0;  // how much longer the run must be to decide a case that is still open
   std::set<std::string> permissions{};  // what happened, and the setting by which Kafka permits it
 };

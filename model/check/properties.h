@@ -211,6 +211,13 @@ inline constexpr Property kProperties[] = {
      "A real broker prints no exception, except those that report a failed network, disk or "
      "request.",
      "no-exceptions"},
+    {"Ep3", "no unexplained stall",
+     "No client of real brokers waits for ten seconds without a cause that the run can prove.",
+     "no-unexplained-stalls"},
+    {"Ep4", "no busy loop",
+     "No thread of a real broker polls without waiting, or logs one warning a hundred times in a "
+     "second.",
+     "no-busy-loops"},
 };
 
 inline std::span<const Property> all_properties() { return kProperties; }

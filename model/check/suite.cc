@@ -30,6 +30,7 @@ void add_result(PropertyResult result, std::vector<PropertyResult>& results) {
   for (const auto& [name, count] : result.violations_of) known->violations_of[name] += count;
   for (const auto& [reason, count] : result.excused) known->excused[reason] += count;
   known->latest_in.merge(result.latest_in);
+  known->samples.merge(result.samples);
   known->too_short_ns = std::max(known->too_short_ns, result.too_short_ns);
   known->permissions.merge(result.permissions);
   std::ranges::move(result.findings, std::back_inserter(known->findings));
@@ -277,7 +278,7 @@ void CheckSuite::note_doubts(CheckReport& report) const {
                              std::ranges::any_of(report.account, was_held);
   if (has_ended_ && report.acked == 0)
     report.untested = "no write was acknowledged";
-  else if (has_ended_ && report.records_read == 0)
+  else if (has_ended_ && report.records_read == 0 && (is_unread_ || report.harm().lost == 0))
     report.untested = "nothing was read back";
   else if (has_ended_ && options_.faults_expected && !is_overlapped)
     report.untested = "no fault overlapped a write";

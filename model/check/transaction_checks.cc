@@ -341,6 +341,7 @@ void TransactionChecks::judge_sources(const Moment& moment) {
                      "input-counts-once", "it has one committed result",
                      made.count == 0 ? std::string("it has none, although later inputs have one")
                                      : fmt::format("it has {}", made.count));
+      finding.since_ns = made.begun_ns;
       if (made.last != 0) finding.events = {made.last};
       once_.violated_unless(excuse_for(excused(), source.first, made.begun_ns, made.count),
                             std::move(finding));

@@ -182,6 +182,16 @@ Cause ClusterCauses::of_leaderless(const PartitionState& partition) const {
   const auto is_back = [&](int32_t node) {
     return reaches_majority(node) && !starting_.contains(node);
   };
+  for (const SeenFault& each : reach_.faults())
+    if (setup_.waits_after_new_disk &&
+        (each.what == "disk_replaced" || each.what == "disk_death") && !each.lasts() &&
+        awaited == std::vector{each.node} && is_back(each.node) &&
+        partition.term_of(each.node).since_ns <= each.begun_ns)
+      return {Cause::kNoLeader,
+              fmt::format("{}: {} had returned with a new disk, and waited for the next check of "
+                          "preferred leaders ({})",
+                          text, names(awaited), "leader.imbalance.check.interval.seconds"),
+              "leader.imbalance.check.interval.seconds", partition.decided_by};
   if (!awaited.empty() && std::ranges::none_of(awaited, is_back))
     text += fmt::format(fmt::runtime(is_single ? ": {}, its only replica, {}"
                                                : ": {} {}, and no other replica was eligible"),

@@ -32,6 +32,7 @@ struct Setup {
   std::function<int32_t(std::string_view key, int32_t partitions)> place_of{};
   LeastWaits least{};
   Scale scale{};
+  bool waits_after_new_disk = false;  // a last leader with a new disk is not elected at its return
 };
 
 }  // namespace faultline::check

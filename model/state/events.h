@@ -73,10 +73,11 @@ using RecordedEvents = EventTypes<
     history::BrokerDecided, history::ReplicasDecided, history::GroupDecided, history::OffsetsLoaded,
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
     history::TopicReadBack, history::WorkBegan, history::ClosingBegan, history::EpisodeBegan,
-    history::EpisodeEnded, history::ShareReceived, history::ShareWorked, history::ClientNamed,
-    history::SendDelayed, history::SendRetried, history::ReadFrom, history::IdsFound,
-    history::TopicMissed, history::ResourceUsed, history::RecordsUnsent, history::TasksAssigned,
-    history::TaskChanged, history::OtherKafkaUsed, history::ClientMoved>;
+    history::EpisodeEnded, history::ThreadBusy, history::TransactionWritten, history::ShareReceived,
+    history::ShareWorked, history::ClientNamed, history::SendDelayed, history::SendRetried,
+    history::ReadFrom, history::IdsFound, history::TopicMissed, history::ResourceUsed,
+    history::RecordsUnsent, history::TasksAssigned, history::TaskChanged, history::OtherKafkaUsed,
+    history::ClientMoved>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

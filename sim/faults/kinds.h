@@ -100,7 +100,8 @@ enum class Trigger : uint8_t {
   kRestart,
   kEndTxn,
   kOffsetCommit,
-  kRebalance
+  kRebalance,
+  kOperation
 };
 
 // The nodes from which a partition without groups cuts its node off.

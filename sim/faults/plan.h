@@ -14,6 +14,7 @@
 #include "broker/base/prng.h"
 #include "broker/base/time.h"
 #include "sim/faults/kinds.h"
+#include "sim/faults/thread_choice.h"
 
 namespace faultline::sim {
 
@@ -45,7 +46,7 @@ struct FaultSettings {
   Trigger after = Trigger::kNone;  // it waits for this, likewise
   Duration delay;                  // after the trigger
   int64_t episode = 0;             // if not 0, its time counts from the beginning of this episode
-  std::string thread;              // thread pause: a part of the thread's name; empty: any
+  ThreadChoice thread;
   CutFrom cut_from = CutFrom::kAll;
 
   static constexpr std::string_view kAnyPlace = "any";

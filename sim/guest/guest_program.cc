@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 
 #include "broker/env/sync.h"
+#include "broker/history/episodes.h"
 #include "broker/history/programs.h"
 #include "sim/guest/calls/caller.h"
 #include "sim/guest/calls/life.h"
@@ -48,6 +49,7 @@ constexpr int64_t kClockSlowdownMax = 200;
 // that wait for the next event poll less often, even if they wait only some milliseconds.
 constexpr int kVainLooksMin = 500;
 constexpr int kVainLooksShare = 10;
+constexpr int kBusyTurnsMin = 50;
 constexpr Duration kLooksCounted = seconds(1);
 
 bool reads_clock(int64_t call) { return call == SYS_clock_gettime || call == SYS_gettimeofday; }
@@ -134,7 +136,9 @@ class GuestProgram final : public sim::Program {
           stopping_.push_back(each.get());
     if (stopping_.empty()) send(SIGTERM);
   }
-  void pause_thread(const sim::ThreadPause& pause) override { pauses_.add(pause); }
+  void pause_thread(const sim::ThreadPause& pause) override {
+    pauses_.add(pause, processor_.local_time());
+  }
   void send(int signal) {
     if (system_ && !end_) send_signal(system_->processes.main(), nullptr, signal);
   }
@@ -160,10 +164,10 @@ class GuestProgram final : public sim::Program {
     return {};
   }
 
-  std::function<void(std::string_view)> observed(
-      std::function<void(std::string_view)> print) const {
+  std::function<void(std::string_view)> observed(std::function<void(std::string_view)> print) {
     return [this, print = std::move(print)](std::string_view text) {
       if (options_.on_printed) options_.on_printed(text);
+      if (options_.brakes_floods) floods_.note(text, processor_.local_time());
       print(text);
     };
   }
@@ -282,7 +286,8 @@ class GuestProgram final : public sim::Program {
     if (const auto pause = pauses_.pass(*thread, call.name, processor_.local_time()))
       co_await hold(*pause);
     // Yield: other ready fibers may run first, and pending input can arrive.
-    const Duration time = std::max(options_.call_time + pause_after(*thread, result, least), least);
+    const Duration time = std::max(
+        options_.call_time + pause_after(*thread, result, least) + floods_.take_delay(), least);
     const Instant next = std::max(processor_.local_time() + time, earliest);
     spins_.note_turn(caller, next - processor_.local_time());
     const Result<void> yielded = co_await work_.sleep_until(next);
@@ -310,8 +315,9 @@ class GuestProgram final : public sim::Program {
   Duration pause_after(Thread& thread, int64_t result, Duration least) {
     const bool looks = looks_for_events(thread.call.number);
     if (looks || least > Duration{}) count_look(thread, looks && result != 0);
-    if (count_own_wakeups(thread, looks && result > 0) > kOwnWakeupsFree && looks)
-      return milliseconds(1);
+    const int64_t wakeups = count_own_wakeups(thread, looks && result > 0);
+    if (looks && wakeups % kVainLooksMin == kVainLooksMin - 1) report_busy(thread);
+    if (looks && wakeups > kOwnWakeupsFree) return milliseconds(1);
     const bool is_idle = result == -EAGAIN || (result == 0 && looks);
     thread.idle_looks = is_idle ? std::min(thread.idle_looks + 1, kIdleLooksMax) : 0;
     if (thread.idle_looks <= kIdleLooksFree) return {};
@@ -330,14 +336,21 @@ class GuestProgram final : public sim::Program {
     return 0;
   }
 
+  void report_busy(const Thread& thread) {
+    emit(env_.probe, 0, history::ThreadBusy{.thread = thread_name(thread)});
+  }
+
   void count_look(Thread& thread, bool has_found) {
     const Instant now = env_.clock.now();
     PollCounts& looks = thread.looks;
     if (now - looks.since >= kLooksCounted) {
-      if (looks.in_vain >= kVainLooksMin && looks.in_vain >= kVainLooksShare * looks.found)
+      if (looks.in_vain >= kVainLooksMin && looks.in_vain >= kVainLooksShare * looks.found) {
         emit(env_.probe, 0, PolledInVain{.times = looks.in_vain});
+        if (looks.turns >= kBusyTurnsMin) report_busy(thread);
+      }
       looks = {.since = now};
     }
+    ++looks.turns;
     ++(has_found ? looks.found : looks.in_vain);
   }
 
@@ -354,6 +367,7 @@ class GuestProgram final : public sim::Program {
   std::optional<ProgramEnded> end_;
   std::vector<const Process*> stopping_;
   ThreadPauses pauses_;
+  FloodBrake floods_;
   SpinWatch spins_;
   Notifier ended_;
   Scope scope_;  // last member: its tasks use the others

@@ -63,4 +63,12 @@ std::string SpinWatch::why_stuck() const {
          " simulated seconds, none of its threads has waited, polled, read or written";
 }
 
+void FloodBrake::note(std::string_view text, Instant now) {
+  constexpr int64_t kFree = 100;
+  constexpr Duration kDelay = milliseconds(50);
+  Text& same = texts_[hash64(as_bytes(text))];
+  if (now - std::exchange(same.last, now) > kDelay * 6) same.count = 0;
+  if (++same.count > kFree) delay_ = kDelay;
+}
+
 }  // namespace faultline::guest

@@ -4,7 +4,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
+#include <utility>
 
 #include "sim/guest/calls/caller.h"
 
@@ -24,6 +26,23 @@ class SpinWatch {
 
  private:
   Duration spun_;  // by all threads, since one of them last worked or polled a descriptor
+};
+
+// Slows a program that prints the same text many times, as a slow log would. Kafka repeats some
+// requests without a pause, and each such second would take a minute to simulate.
+class FloodBrake {
+ public:
+  void note(std::string_view text, Instant now);
+  // Returns how much longer the call takes that has just printed.
+  Duration take_delay() { return std::exchange(delay_, {}); }
+
+ private:
+  struct Text {
+    int64_t count = 0;
+    Instant last;
+  };
+  std::map<uint64_t, Text> texts_;  // by hash
+  Duration delay_;
 };
 
 }  // namespace faultline::guest

@@ -14,9 +14,11 @@
 
 namespace faultline::guest {
 
+std::string thread_name(const Thread& thread);
+
 class ThreadPauses {
  public:
-  void add(const sim::ThreadPause& pause) { waiting_.push_back({pause, {}}); }
+  void add(const sim::ThreadPause& pause, Instant now) { waiting_.push_back({pause, now, {}, {}}); }
   // Returns whether a pause waits for a thread. Reads of the clock should then be system calls.
   bool is_waiting() const { return !waiting_.empty(); }
   // Counts a call of the thread. Returns the pause that begins after it, if any.
@@ -25,7 +27,10 @@ class ThreadPauses {
  private:
   struct Waiting {
     sim::ThreadPause pause;
+    Instant since;
     std::map<int32_t, int64_t> calls_left;  // by thread
+    std::map<std::pair<int32_t, std::string_view>, Duration>
+        passed;  // by thread and call: the last
   };
   struct Calls {
     int64_t second = 0;

@@ -12,17 +12,19 @@
 #include "broker/base/ids.h"
 #include "broker/env/env.h"
 #include "broker/env/scope.h"
+#include "sim/faults/thread_choice.h"
 #include "sim/node/node_ports.h"
 
 namespace faultline::sim {
 
 // Asks a program to hold one of its threads.
 struct ThreadPause {
-  std::string thread;  // a part of its name; empty: any
-  uint64_t key = 0;    // of the random choices
+  ThreadChoice thread;
+  uint64_t key = 0;  // of the random choices
   Duration length;
   std::function<bool()> is_over;  // it has ended, or was cancelled
-  std::function<void(const std::string& where)> begin;
+  // `held` chooses the same thread and call without a draw.
+  std::function<void(const std::string& where, const ThreadChoice& held)> begin;
 };
 
 // What a node runs. It is destroyed after its frames, so it may have a Scope as a member.

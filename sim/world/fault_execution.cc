@@ -24,6 +24,11 @@ constexpr Duration kEpisodeGrace = seconds(2);
 
 bool is_disk_fault(FaultKind kind) { return traits(kind).target == FaultTarget::kDisk; }
 
+bool can_fail_disk(FaultKind kind) {
+  using enum FaultKind;
+  return kind == kReadError || kind == kWriteError || kind == kFsyncError || kind == kDiskFull;
+}
+
 // The place of the fault, the files that it may hit or, for a dead disk, its number.
 std::string detail_of(const PlannedFault& fault, const Machine& machine) {
   if (fault.waits_for_place() || fault.kind == FaultKind::kThreadPause) return fault.struck;
@@ -113,6 +118,12 @@ void World::end_episode(int64_t episode) {
       start_at(std::max(kernel_.now(), machine.down_until), *each, machine);
     if (!each->has_ended) end(*each);
     if (traits(each->fault.kind).target == FaultTarget::kClock) machine.node.set_wall_clock_right();
+    // A real broker continues without a failed disk until it is restarted. Ours stops by itself.
+    if (can_fail_disk(each->fault.kind) && machine.real_files != nullptr &&
+        !machine.other_disks.empty() && effects_of(*each).count > 0) {
+      kill(each->fault.node, "kill");
+      start_at(std::max(kernel_.now(), machine.down_until), *each, machine);
+    }
   }
 }
 
@@ -151,7 +162,8 @@ void World::pause_thread(Active& active) {
                          .length = active.fault.duration,
                          .is_over = [this, &active] { return is_healed_ || active.has_ended; },
                          .begin =
-                             [this, &active](const std::string& where) {
+                             [this, &active](const std::string& where, const ThreadChoice& held) {
+                               paused_[active.fault.id] = held;
                                active.fault.struck = where;
                                begin(active);
                              }});

@@ -129,6 +129,7 @@ class World {
   void heal();
   // Returns the effects of each fault so far, in the order in which the faults were added.
   std::vector<FaultEffects> effects() const;
+  const PausedThreads& paused() const { return paused_; }
 
  private:
   class Callback;
@@ -180,6 +181,7 @@ class World {
   const size_t site_ = 0;
   std::map<NodeId, NodeId> visitors_;
   FindHolder find_holder_;
+  PausedThreads paused_;
   bool is_healed_ = false;
   std::vector<std::unique_ptr<Active>> faults_;
   std::vector<std::unique_ptr<Machine>> machines_;

@@ -22,7 +22,7 @@ if(FAULTLINE_TESTS)
                    "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" "${PROJECT_SOURCE_DIR}/build/clients/kafka-tools")
   add_test(NAME kafka.beside
     COMMAND Python3::Interpreter -B -m unittest beside_kafka_test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
-  set_tests_properties(kafka.beside PROPERTIES LABELS unit)
+  set_tests_properties(kafka.beside PROPERTIES LABELS sim ENVIRONMENT FAULTLINE=$<TARGET_FILE:faultline>)
   # Its tests with Apache Kafka are part of the turn beside-kafka of CI.
   if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     add_test(NAME kafka.real_brokers

@@ -7,6 +7,7 @@
 
 #include "analysis/explain/why/chain.h"
 #include "broker/history/commits.h"
+#include "broker/history/episodes.h"
 #include "broker/history/groups.h"
 #include "broker/history/machines.h"
 #include "broker/history/markers.h"
@@ -115,6 +116,16 @@ std::optional<Chain::Words> Chain::tell_transaction(uint64_t index) {
                          : fmt::format("marks the transaction from offset {} on as {}",
                                        logged->first_offset, logged->state),
                  is_open ? kDetail : kVital};
+  }
+  if (const auto written = events_.as<history::TransactionWritten>(index)) {
+    if (written->producer_id != producer || !is_of_subject(written->topic, written->partition) ||
+        written->offset <= appends_.back().event.batch.last_offset || !transaction_.empty())
+      return std::nullopt;
+    transaction_ = written->what;
+    return Words{name(index),
+                 fmt::format("appends the producer's next marker: the {} of epoch {}, at offset {}",
+                             written->what, written->epoch, written->offset),
+                 kVital};
   }
   if (const auto decided = events_.as<TransactionDecided>(index)) {
     const bool is_loaded = decided->progress == TransactionDecided::kLoaded;

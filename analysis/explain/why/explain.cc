@@ -232,6 +232,15 @@ void remark_on_held(const check::CheckReport& report, Explanation& told) {
                                      all.acked, refused, all.in_doubt));
 }
 
+Chosen prefer_time(Chosen chosen, int64_t detected_ns) {
+  if (chosen.finding == nullptr || chosen.finding->detected_ns == detected_ns) return chosen;
+  for (const Finding& each : chosen.property->findings)
+    if (each.detected_ns == detected_ns) return {chosen.property, &each};
+  for (const auto& [key, each] : chosen.property->samples)
+    if (each.detected_ns == detected_ns) return {chosen.property, &each};
+  return chosen;
+}
+
 }  // namespace
 
 Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& options) {
@@ -254,7 +263,7 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
                                  : std::string(scenarios::property_id(scenario.expect.violated));
   const check::CheckReport own =
       options.writer.empty() ? report : judge(events_of(options.writer, run));
-  const Chosen chosen = choose(own, wanted, only_wanted);
+  const Chosen chosen = prefer_time(choose(own, wanted, only_wanted), options.detected_ns);
   if (only_wanted && chosen.finding == nullptr)
     return fail(ErrorCode::kInvalidArgument, "no finding of " + options.property);
   tell_rules(scenario, told);

@@ -84,6 +84,7 @@ struct ExplainOptions {
   std::string symptom;
   bool wants_stall = false;  // explains the worst stall, even if something was lost or broken
   size_t steps_max = 9;
+  int64_t detected_ns = -1;  // prefers the finding of the property that was detected then
 };
 
 // Fails with kInvalidArgument if the scenario of the run is unreadable, or if the run has no

@@ -43,7 +43,7 @@ bool has_unclean_elections(const metadata::MetadataImage& image, const std::stri
       def, config_of(def, image, topic, settings.has_unclean_elections ? "true" : "false"));
 }
 
-// Sets Election::without_copy and Election::unregistered.
+// Sets Election::without_copy, unplaced and unregistered.
 void find_gone(const metadata::MetadataImage& image, const ReplicaPlan& plan, Election& election) {
   std::vector<int32_t>& gone = election.without_copy;
   bool is_any_left = false;
@@ -57,6 +57,8 @@ void find_gone(const metadata::MetadataImage& image, const ReplicaPlan& plan, El
     else
       gone.push_back(plan.replicas[i]);
   }
+  for (const int32_t id : gone)
+    if (image.brokers.at(id).is_fenced) election.unplaced.push_back(id);
   if (!is_any_left) gone.clear();
 }
 

@@ -39,6 +39,9 @@ struct ControllerRules {
   // A replica that lost its copy with its disk does not lead while another replica still has one.
   // Otherwise the others would truncate their logs to match its empty one.
   bool lead_only_with_copy = true;
+  // If a replica on a new disk may lead at all, it does so when its broker returns, and not only at
+  // the next election for another reason.
+  bool elect_on_new_disk = true;
   // An unclean election prefers the replicas that a partition had before its reassignment: those
   // that are being added may have copied next to nothing.
   bool prefer_old_copies = true;

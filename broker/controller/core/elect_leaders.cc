@@ -60,7 +60,8 @@ class Elections {
       records.clear();
       leader = choose();
     }
-    if (is_preferred && leader != wanted)
+    // As in Kafka, any leader is better than none.
+    if (is_preferred && leader != wanted && (leader == kNoLeader || partition.leader != kNoLeader))
       return refuse(KafkaError::kPreferredLeaderNotAvailable,
                     "The preferred leader was not available.");
     if (leader == kNoLeader)

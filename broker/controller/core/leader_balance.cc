@@ -16,7 +16,7 @@ std::vector<metadata::MetadataRecord> decide_leader_balance(const metadata::Meta
       const int32_t wanted = partition.replicas.front();
       const bool can_lead = std::ranges::find(partition.isr, wanted) != partition.isr.end() &&
                             std::ranges::binary_search(active, wanted);
-      if (partition.leader == wanted || !can_lead) continue;
+      if (partition.leader == wanted || (!can_lead && partition.leader != kNoLeader)) continue;
       Election election = election_of(image, topic, partition, settings);
       election.kind = ElectionKind::kPreferred;
       change_partition(topic, index, election, active, rules, records);

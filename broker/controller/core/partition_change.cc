@@ -36,6 +36,7 @@ class Change {
         remembers_leader_(rules.remember_leader_that_goes),
         prefers_old_copies_(rules.prefer_old_copies),
         without_copy_(rules.lead_only_with_copy ? election.without_copy : Set()),
+        unplaced_(rules.elect_on_new_disk ? Set() : election.unplaced),
         isr_(election.isr),
         plan_(election.plan.value_or(plan_of(partition))) {
     has_eligible_ = election.has_eligible_leaders && rules.keep_eligible_leaders;
@@ -81,7 +82,9 @@ class Change {
   }
 
  private:
-  bool is_active(int32_t id) const { return std::ranges::binary_search(active_, id); }
+  bool is_active(int32_t id) const {
+    return std::ranges::binary_search(active_, id) && !contains(unplaced_, id);
+  }
 
   // Returns whether the replica is in the ISR or, if that is empty, has all committed records.
   bool may_lead(int32_t id) const {
@@ -162,6 +165,7 @@ class Change {
   const bool remembers_leader_;
   const bool prefers_old_copies_;
   const Set without_copy_;  // see Election::without_copy
+  const Set unplaced_;
   bool has_eligible_ = false;
   bool is_unclean_ = false;
   int8_t recovery_state_ = 0;

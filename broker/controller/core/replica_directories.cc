@@ -41,6 +41,8 @@ class ReplicaMoves {
     const PartitionImage& partition = topic.partitions.at(index);
     Election election = election_of(image_, topic, partition, settings_);
     set_directory(*election.plan, directory);
+    if (partition.leader == kNoLeader && !broker_.has_directory(partition.directory_on(broker_.id)))
+      election.unplaced.push_back(broker_.id);
     // The replica may be a new, empty one in place of a lost one. If the partition has no leader,
     // its old directory shows that, so keep it until there is one.
     const bool is_replaced =

@@ -7,4 +7,4 @@ faultline_library(
         wire_commits.h folders.h wire_group.h guest_host.h wire_reads.h wire_sends.h wire_transactions.h wire_names.h wire_tap.h
   SRCS wire_connect.cc streams_heartbeat.cc remote_store.cc driver_command.cc broker_disks.cc broker_output.cc record_ids.cc share_deliveries.cc share_watcher.cc
   HDRS wire_connect.h streams_heartbeat.h remote_store.h driver_command.h broker_disks.h broker_output.h record_ids.h share_deliveries.h share_watcher.h
-  DEPS faultline_client faultline_guest faultline_log faultline_metadata faultline_quorum faultline_runtime faultline_scenarios faultline_wire)
+  DEPS faultline_client faultline_guest faultline_log faultline_metadata faultline_quorum faultline_runtime faultline_scenarios faultline_transactions faultline_wire)

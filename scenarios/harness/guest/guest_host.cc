@@ -92,6 +92,20 @@ void fit_cleaner(const Scenario& scenario, BrokerSoftware& kafka) {
       word = fmt::format("-Xmx{}m", std::stoll(word.substr(4)) + 2 * mebibytes);
 }
 
+std::string all_properties(const Scenario& scenario, const BrokerSoftware& software, size_t index,
+                           const std::string& log_dirs) {
+  return software.defaults + properties_text(RemoteStore::settings(scenario.cluster)) +
+         server_properties(scenario, index, endpoints_of(scenario), log_dirs);
+}
+
+// A search logs what a ticket needs from the start, because another level gives another run.
+std::vector<std::string> log_levels_of(const Scenario& scenario) {
+  if (!scenario.faults.has_episodes() || !scenario.cluster.log_levels.empty())
+    return scenario.cluster.log_levels;
+  return {"kafka.coordinator=INFO", "org.apache.kafka.coordinator=INFO",
+          "state.change.logger=INFO"};
+}
+
 std::string commands_of(const Scenario& scenario) {
   std::string commands;
   for (const Client& client : scenario.clients) commands += client.command + "\n";
@@ -152,6 +166,7 @@ class RunningGuests final : public RunningApplications {
       options.first_process += starts_[client.id]++ % kStartsNumbered * kProcessesPerStart;
     }
     options.overlay = folders_.overlay();
+    options.inodes = &inodes_;
     options.forwarded_port = kBrokerPort;
     for (const Broker& broker : scenario_.cluster.brokers)
       options.forwarded_to.push_back(broker.id);
@@ -217,9 +232,8 @@ class RunningGuests final : public RunningApplications {
   void write_settings(const BrokerSoftware& software, const BrokerDisk& disk, size_t index) const {
     const std::string& folder = disk.temporary;
     std::ofstream(folder + "/server.properties")
-        << software.defaults << properties_text(RemoteStore::settings(scenario_.cluster))
-        << server_properties(scenario_, index, endpoints_of(scenario_), disk.files->log_dirs());
-    for (const auto& [name, contents] : log_settings(scenario_.cluster.log_levels))
+        << all_properties(scenario_, software, index, disk.files->log_dirs());
+    for (const auto& [name, contents] : log_settings(log_levels_of(scenario_)))
       std::ofstream(folder + "/" + name) << contents;
   }
 
@@ -302,6 +316,7 @@ class RunningGuests final : public RunningApplications {
   std::map<std::string, int32_t> starts_{};  // by client id
   std::vector<std::string> hosts_;
   std::map<std::string, ApplicationLife> lives_;  // by client id
+  guest::Inodes inodes_;  // of all clients, which may store them or share files
   Folders folders_;
 };
 
@@ -336,6 +351,17 @@ std::string GuestHost::why_no_plugins(const Scenario& scenario) const {
         !why.empty())
       return why;
   return {};
+}
+
+std::string GuestHost::properties_of(const Scenario& scenario, size_t index) const {
+  BrokerSoftware software =
+      find_(software_of(scenario.cluster, sim::BrokerRelease::kSame)).value_or(BrokerSoftware{});
+  fit_cleaner(scenario, software);
+  std::string log_dirs = guest_log_directory(1);
+  if (index < scenario.cluster.brokers.size())
+    for (int64_t disk = 2; disk <= scenario.cluster.disk.count; ++disk)
+      log_dirs += "," + guest_log_directory(disk);
+  return all_properties(scenario, software, index, log_dirs);
 }
 
 std::unique_ptr<RunningApplications> GuestHost::begin(const Scenario& scenario,

@@ -10,10 +10,14 @@
 #include <utility>
 
 #include "broker/history/compaction.h"
+#include "broker/history/episodes.h"
 #include "broker/history/log.h"
 #include "broker/history/recovery.h"
 #include "broker/history/replicas.h"
 #include "broker/log/file_names.h"
+#include "broker/metadata/topic_name.h"
+#include "broker/transactions/transaction_records.h"
+#include "broker/wire/state_log.h"
 #include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/software.h"
@@ -55,6 +59,31 @@ void lower_limit(int64_t& limit, std::string_view text) {
   int64_t value = -1;
   std::from_chars(text.data(), text.data() + text.size(), value);
   if (value >= 0 && (limit < 0 || value < limit)) limit = value;
+}
+
+void report_transaction(Probe& probe, const TopicPartition& id, const SegmentBatch& each) {
+  const auto report = [&](Offset offset, transactions::Producer producer, std::string_view what) {
+    emit(probe, entity_of(id),
+         history::TransactionWritten{id.topic, id.partition, offset, producer.id, producer.epoch,
+                                     std::string(what)});
+  };
+  // A marker ends with the last byte of its key, a value of six bytes with its length, and no
+  // headers. Compaction may have emptied its batch.
+  constexpr size_t kTypeFromEnd = 9;
+  const auto batch = wire::batch_at_start(each.stored.view());
+  if (batch && batch->is_control() && batch->record_count() == 1)
+    report(batch->base_offset(), {batch->producer_id(), batch->producer_epoch()},
+           each.stored.view()[each.stored.size() - kTypeFromEnd] == 0 ? "abort marker"
+                                                                      : "commit marker");
+  if (id.topic != metadata::kTransactionsTopicName) return;
+  // Records that only a newer Kafka knows are skipped.
+  (void)wire::fold_records(each.stored, [&](const wire::StateRecord& record) -> Result<void> {
+    const auto entry = transactions::parse_record(record.key.value_or(Slice{}), record.value);
+    if (entry && *entry && (*entry)->transaction)
+      report(record.offset, (*entry)->transaction->producer,
+             to_string((*entry)->transaction->phase));
+    return {};
+  });
 }
 
 }  // namespace
@@ -357,6 +386,7 @@ void LogWatcher::report_appended(const TopicPartition& id, const SegmentBatch& e
                             .bytes = static_cast<int32_t>(each.stored.size()),
                             .producer_id = each.producer_id,
                             .base_sequence = each.base_sequence});
+  report_transaction(probe_, id, each);
 }
 
 void LogWatcher::synced(const std::string& path) {

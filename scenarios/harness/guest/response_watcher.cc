@@ -93,17 +93,21 @@ void ResponseWatcher::report_acks(const Request& request, const Exchange& exchan
       logs_.confirm_leader(id);
       update(id.topic, promise->second);
       logs_.move_start(id, each.log_start_offset);
+      // A leader may not know yet that the controllers have replaced it.
+      const auto* const known = metadata_.image().find_partition(id.topic, id.partition);
+      const size_t in_sync =
+          std::max(decisions_.in_sync(id).size(),
+                   request.acks == 1 && known != nullptr ? known->isr.size() : 0);
       emit(probe_, history::partition_entity(id.topic, id.partition),
-           history::BrokerAcked{
-               .topic = id.topic,
-               .partition = id.partition,
-               .base_offset = each.base_offset,
-               .last_offset = each.base_offset + sent->second.records - 1,
-               .acks = request.acks,
-               .promises_flush = promise->second.is_flushed,
-               .is_duplicate = each.base_offset < sent->second.log_end,
-               .in_sync_replicas = static_cast<int32_t>(decisions_.in_sync(id).size()),
-               .min_in_sync_replicas = promise->second.min_in_sync});
+           history::BrokerAcked{.topic = id.topic,
+                                .partition = id.partition,
+                                .base_offset = each.base_offset,
+                                .last_offset = each.base_offset + sent->second.records - 1,
+                                .acks = request.acks,
+                                .promises_flush = promise->second.is_flushed,
+                                .is_duplicate = each.base_offset < sent->second.log_end,
+                                .in_sync_replicas = static_cast<int32_t>(in_sync),
+                                .min_in_sync_replicas = promise->second.min_in_sync});
     }
 }
 

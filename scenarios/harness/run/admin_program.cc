@@ -73,7 +73,7 @@ class AdminProgram final : public sim::Program {
     for (const Operation& operation : scenario_.operations)
       left.push_back(text_of(as_event(operation)));
     for (const Operation& operation : scenario_.operations) {
-      const Result<void> slept = co_await env_.timers.sleep_until(signals_.begin + operation.at);
+      const Result<void> slept = co_await wait_for(&operation);
       if (!slept) co_return;
       emit(env_.probe, kNumber, as_event(operation));
       const Instant asked = env_.clock.now();
@@ -104,6 +104,12 @@ class AdminProgram final : public sim::Program {
     return {.what = std::string(operation_name(operation.kind)),
             .topic = operation.topic,
             .detail = details_of(operation)};
+  }
+
+  Task<Result<void>> wait_for(const Operation* operation) {
+    while (signals_.episode < operation->episode) CO_TRY(co_await signals_.episode_began.wait());
+    const Instant begin = operation->episode > 0 ? signals_.episode_begin : signals_.begin;
+    co_return co_await env_.timers.sleep_until(begin + operation->at);
   }
 
   // Returns whether there is nothing left to do. Remembers the error if a retry cannot change it.
@@ -162,9 +168,12 @@ class AdminProgram final : public sim::Program {
   // Asks at the end of the settle time, if all brokers have had time to learn of the last
   // operation. Programs of the user may have changed any topic.
   Task<Result<void>> read_back() {
+    const Instant done = env_.clock.now();
+    // With episodes, the end of the workload moves.
+    while (scenario_.faults.has_episodes() && env_.clock.now() + kTail < signals_.workload_end)
+      CO_TRY(co_await env_.sleep(kRetryAfter));
     const Instant at = signals_.workload_end - kTail;
-    if (env_.clock.now() + kOperationBound > at || has_applications(scenario_))
-      co_return Result<void>{};
+    if (done + kOperationBound > at || has_applications(scenario_)) co_return Result<void>{};
     CO_TRY(co_await env_.timers.sleep_until(at));
     for (const auto& [name, topic] : expected_topics(scenario_, confirmations_))
       for (size_t i = 0; i < std::min(brokers_.size(), kBrokersReadBack); ++i)

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "broker/groups/group_place.h"
+#include "broker/coordinator/key_place.h"
 #include "broker/history/machines.h"
 #include "broker/metadata/topic_name.h"
 #include "model/state/event_bus.h"
@@ -27,7 +27,7 @@ AssignedPartition kept_in(const Scenario& scenario, const std::string& client) {
   const auto partitions = static_cast<int32_t>(broker_integer(scenario, count));
   return {std::string(is_transactional ? metadata::kTransactionsTopicName
                                        : metadata::kOffsetsTopicName),
-          groups::partition_of_group(client, partitions)};
+          place_of_key(scenario)(client, partitions)};
 }
 
 std::optional<LeaderEpoch> epoch_of_leader(const sim::Program* broker,
@@ -58,10 +58,20 @@ std::optional<NodeId> find_follower(const Scenario& scenario, const sim::World& 
 
 }  // namespace
 
+PlaceOfKey place_of_key(const Scenario& scenario) {
+  const std::string& software = scenario.cluster.software;
+  return scenario.cluster.has_own_brokers() || software.contains("faultline-broker")
+             ? &coordinator::partition_of_key
+             : &coordinator::partition_in_kafka;
+}
+
+AssignedPartition partition_of_role(const Scenario& scenario, const Role& role) {
+  return role.kind == Role::Kind::kCoordinator ? kept_in(scenario, role.client) : role.partition;
+}
+
 std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& world,
                                   const Role& role) {
-  const AssignedPartition led =
-      role.kind == Role::Kind::kCoordinator ? kept_in(scenario, role.client) : role.partition;
+  const AssignedPartition led = partition_of_role(scenario, role);
   const size_t nodes = scenario.cluster.nodes().size();
   std::optional<NodeId> holder;
   std::optional<LeaderEpoch> last;
@@ -100,6 +110,7 @@ sim::Trigger trigger_of(const sim::EventView& event, const check::ClusterState& 
   switch (event.header.kind) {
     case history::NodeStarted::kType.id: return kRestart;
     case history::TransactionEnding::kType.id: return kEndTxn;
+    case history::OperationAsked::kType.id: return kOperation;
     case history::CommitSent::kType.id: return kOffsetCommit;
     case history::GroupJoining::kType.id:
     case history::GroupEntering::kType.id: return kRebalance;

@@ -15,6 +15,14 @@
 
 namespace faultline::scenarios {
 
+// Returns the function by which the scenario's brokers give a group or transactional.id a
+// partition.
+using PlaceOfKey = int32_t (*)(std::string_view key, int32_t partitions);
+PlaceOfKey place_of_key(const Scenario& scenario);
+
+// Returns the partition whose leader has the role. For a controller, it has no topic.
+AssignedPartition partition_of_role(const Scenario& scenario, const Role& role);
+
 // Returns the node that has the role according to the brokers; if two nodes claim it, the one with
 // the later epoch. Returns nothing if no running node has the role.
 std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& world,

@@ -44,6 +44,8 @@ class ApplicationHost {
   virtual std::string why_no_library(ClientLibrary library) const = 0;
   // The same for the workers of Connect and MirrorMaker, and for the remote store.
   virtual std::string why_no_plugins(const Scenario& scenario) const = 0;
+  // Returns the server.properties of this node of Cluster::nodes().
+  virtual std::string properties_of(const Scenario& scenario, size_t index) const = 0;
   // Scenario and signals must outlive the returned object.
   virtual std::unique_ptr<RunningApplications> begin(const Scenario& scenario,
                                                      RunSignals& signals) const = 0;

@@ -13,9 +13,12 @@
 #include "broker/client/consumer.h"
 #include "broker/history/records.h"
 #include "broker/metadata/topic_name.h"
+#include "broker/rpc/peer.h"
+#include "broker/wire/messages/elect_leaders.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/client_programs.h"
+#include "scenarios/harness/run/lasting_causes.h"
 #include "scenarios/harness/run/stalls.h"
 #include "scenarios/harness/schema/software.h"
 
@@ -52,6 +55,7 @@ class AuditReader {
         patience_(patience),
         consumer_(env, std::move(config), number) {}
 
+  bool may_elect = false;      // a partition may have no leader until an operator asks for one
   bool may_be_remote = false;  // a topic has tiered storage
 
   // Returns early only if it is cancelled. `partitions` must stay valid.
@@ -69,8 +73,17 @@ class AuditReader {
     while (true) {
       Result<Offset> offset = co_await consumer_.offset_for(partition, which);
       if (offset || offset.error().code == ErrorCode::kCancelled) co_return offset;
+      if (may_elect) co_await elect(partition);
       CO_TRY(co_await env_.sleep(kRetryAfter));
     }
+  }
+
+  Task<void> elect(TopicPartition partition) {
+    const std::vector<Endpoint>& brokers = config_.connection.bootstrap_servers;
+    rpc::Peer broker(env_, config_.connection, brokers.front());
+    wire::ElectLeadersRequest request;
+    request.topic_partitions.emplace().push_back({partition.topic, {partition.partition}});
+    [[maybe_unused]] const auto elected = co_await broker.call(std::move(request));
   }
 
   Task<Result<void>> read_through(TopicPartition partition) {
@@ -244,6 +257,7 @@ class AuditProgram final : public sim::Program {
       readers_.push_back(std::make_unique<AuditReader>(env_, config_, kAuditConsumer + i, patience_,
                                                        may_have_markers(), signals_));
       readers_.back()->may_be_remote = may_be_remote;
+      readers_.back()->may_elect = waits_after_new_disk(scenario_);
       const size_t from = all.size() * i / count;
       Task<void> reading =
           readers_.back()->read(all.subspan(from, all.size() * (i + 1) / count - from), &done);

@@ -130,6 +130,7 @@ constexpr Rule kRules[] = {
     {"register_before_copying", &Controlling::register_before_copying},
     {"remember_leader_that_goes", &Controlling::remember_leader_that_goes},
     {"lead_only_with_copy", &Controlling::lead_only_with_copy},
+    {"elect_on_new_disk", &Controlling::elect_on_new_disk},
     {"prefer_old_copies", &Controlling::prefer_old_copies},
     {"fence_without_delay", &Controlling::fence_without_delay},
     {"fence_in_old_order", &Controlling::fence_in_old_order},
@@ -189,6 +190,7 @@ constexpr const char* kLackedByKafka41[] = {
 };
 constexpr const char* kLackedByKafka44[] = {
     "assign_at_once",      // GroupMetadataManager waits for the assignment interval
+    "elect_on_new_disk",   // LeaderAcceptor goes by the old directory, also while it is replaced
     "fence_in_old_order",  // BrokerIdAndEpoch is a record and has another hash
 };
 

@@ -61,6 +61,9 @@ struct RunSignals {
 
   // Operations that have not been carried out yet: "create-partitions orders: 4 partitions".
   std::vector<std::string> operations_left;
+  int64_t episode = 0;  // the latest that has begun
+  Instant episode_begin;
+  Notifier episode_began;
 };
 
 struct Workload {

@@ -178,11 +178,11 @@ class EpisodeDrawer {
     Draws dice(draws_.next(), stream_id("fault.episode.thread"), 0);
     const bool is_kafka = is_kafka_release(scenario_.cluster.software) &&
                           (client == nullptr || fault.node != client->id);
-    if (fault.kind == FaultKind::kThreadPause && fault.thread.empty() && is_kafka &&
+    if (fault.kind == FaultKind::kThreadPause && fault.thread.name.empty() && is_kafka &&
         dice.chance({2, 3}))
-      fault.thread = kKafkaThreads[focus.role == "controller"
-                                       ? dice.between(0, 3)
-                                       : dice.between(1, std::ssize(kKafkaThreads) - 1)];
+      fault.thread.name = kKafkaThreads[focus.role == "controller"
+                                            ? dice.between(0, 3)
+                                            : dice.between(1, std::ssize(kKafkaThreads) - 1)];
   }
 
   // The next fault comes at once, before the cluster has noticed the last one, or after that.

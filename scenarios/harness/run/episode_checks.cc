@@ -9,6 +9,27 @@
 
 namespace faultline::scenarios {
 
+constexpr size_t kMessageMax = 300;
+
+// Keeps the first finding of each rule, and samples of the others.
+static void add_violation(check::PropertyResult& result, check::Finding finding) {
+  ++result.violations;
+  if (std::ranges::count(result.findings, finding.rule, &check::Finding::rule) == 0)
+    result.findings.push_back(std::move(finding));
+  else if (result.samples.size() < check::PropertyResult::kSamplesMax)
+    result.samples.try_emplace({finding.since_ns / seconds(1).ns * 10, finding.rule}, finding);
+}
+
+static check::Finding finding_of_node(const std::string& node, const EventHeader& header,
+                                      std::string rule, std::string observed) {
+  return {.subject = {.name = node},
+          .since_ns = header.time_ns,
+          .detected_ns = header.time_ns,
+          .rule = std::move(rule),
+          .observed = std::move(observed),
+          .events = {header.id}};
+}
+
 int64_t episode_of(std::span<const PlayedEpisode> episodes, const check::Finding& finding) {
   if (episodes.empty()) return 0;
   const bool is_late = finding.detected_ns > episodes.back().began_ns + episodes.back().length.ns;
@@ -22,13 +43,17 @@ EpisodeChecks::EpisodeChecks(const Scenario& scenario)
     : expected_(scenario.cluster.expected_exceptions) {
   recoveries_.property = check::property("Ep1");
   exceptions_.property = check::property("Ep2");
-  const std::string_view word = exceptions_.property.word;
-  const bool is_named =
-      scenario.expect.violated == word || std::ranges::count(scenario.properties, word) > 0;
-  if (scenario.cluster.has_own_brokers() || (!is_named && !scenario.faults.has_episodes())) return;
+  stalls_.property = check::property("Ep3");
+  loops_.property = check::property("Ep4");
+  if (scenario.cluster.has_own_brokers()) return;
   int32_t node = 0;
   for (const Broker& each : scenario.cluster.nodes()) outputs_[++node].name = each.id;
-  exceptions_.checks = outputs_.size();
+  for (check::PropertyResult* result : {&exceptions_, &stalls_, &loops_}) {
+    const std::string_view word = result->property.word;
+    if (scenario.faults.has_episodes() || scenario.expect.violated == word ||
+        std::ranges::count(scenario.properties, word) > 0)
+      result->checks = outputs_.size();
+  }
 }
 
 void EpisodeChecks::on_event(const sim::EventView& event) {
@@ -56,13 +81,57 @@ void EpisodeChecks::on_event(const sim::EventView& event) {
     const auto output = outputs_.find(header.node);
     if (output == outputs_.end()) return;
     read(output->second, line.text);
+    count_trouble(output->second, header, line.text);
     output->second.last = header;
+  });
+  check::deliver(event, [&](const history::ThreadBusy& busy) {
+    if (!outputs_.contains(header.node)) return;
+    std::string thread = busy.thread;
+    std::ranges::replace_if(thread, [](char c) { return c >= '0' && c <= '9'; }, 'N');
+    add_violation(loops_,
+                  finding_of_node(outputs_[header.node].name, header, "no busy loop in " + thread,
+                                  "the thread " + busy.thread + " polls without waiting"));
   });
 }
 
-// Keeps the first finding of each kind.
+// A request that is repeated without a pause shows as a flood of lines: "WARN [thread] Logger ...".
+void EpisodeChecks::count_trouble(Output& output, const EventHeader& header,
+                                  std::string_view line) {
+  constexpr int kLinesMax = 50;
+  if (header.time_ns / seconds(1).ns != output.last.time_ns / seconds(1).ns)
+    output.troubles.clear();
+  if ((!line.starts_with("WARN [") && !line.starts_with("ERROR [")) || !line.contains("] ")) return;
+  line.remove_prefix(line.find("] ") + 2);
+  // Lines about many different partitions are no loop.
+  if (++output.troubles[std::string(line.substr(0, kMessageMax))] != kLinesMax) return;
+  add_violation(
+      loops_, finding_of_node(
+                  output.name, header,
+                  fmt::format("no flood of lines from {}", line.substr(0, line.find(' '))),
+                  fmt::format("{} times in a second: {}", kLinesMax, line.substr(0, kMessageMax))));
+}
+
+// While faults last, a cause is often just hard to prove. So only the time after them counts.
+void EpisodeChecks::judge(const check::Stall& stall) {
+  constexpr Duration kUnexplainedMax = seconds(10);
+  const auto cause =
+      std::ranges::find(stall.causes, check::Cause::kUnexplained, &check::Cause::kind);
+  if (cause == stall.causes.end() || cause->length_ns < kUnexplainedMax.ns) return;
+  for (const PlayedEpisode& each : episodes_)
+    if (each.began_ns < stall.to_ns() && stall.to_ns() <= each.began_ns + each.length.ns &&
+        stall.to_ns() < each.began_ns + (each.length - each.recovery + kUnexplainedMax).ns)
+      return;
+  add_violation(
+      stalls_, {.subject = {.name = check::list_text({stall.clients.begin(), stall.clients.end()})},
+                .since_ns = stall.from_ns,
+                .detected_ns = stall.to_ns(),
+                .rule = fmt::format("no unexplained stall of {}", to_string(stall.activity)),
+                .observed = fmt::format("{} of a wait of {} have no known cause",
+                                        check::length_text(cause->length_ns),
+                                        check::length_text(stall.length_ns))});
+}
+
 void EpisodeChecks::read(Output& output, std::string_view line) {
-  constexpr size_t kMessageMax = 300;
   const std::optional<JavaException> found = output.reader.read(line);
   if (!found || found->is_expected()) return;
   const std::string rule = "no " + found->key();
@@ -72,19 +141,13 @@ void EpisodeChecks::read(Output& output, std::string_view line) {
         return text.contains(each) || rule.contains(each);
       }))
     return;
-  ++exceptions_.violations;
-  if (std::ranges::count(exceptions_.findings, rule, &check::Finding::rule) > 0) return;
-  exceptions_.findings.push_back({.subject = {.name = output.name},
-                                  .since_ns = output.last.time_ns,
-                                  .detected_ns = output.last.time_ns,
-                                  .rule = rule,
-                                  .observed = text,
-                                  .events = {output.last.id}});
+  add_violation(exceptions_, finding_of_node(output.name, output.last, rule, text));
 }
 
 check::CheckReport EpisodeChecks::added_to(check::CheckReport report) {
   for (auto& [node, output] : outputs_) read(output, {});
-  for (check::PropertyResult* result : {&recoveries_, &exceptions_}) {
+  for (const check::Stall& stall : report.stalls) judge(stall);
+  for (check::PropertyResult* result : {&recoveries_, &exceptions_, &stalls_, &loops_}) {
     result->verdict = result->violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
     if (result->checks > 0) report.properties.push_back(*result);
   }

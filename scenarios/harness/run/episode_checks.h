@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// EpisodeChecks: judges the recovery after each episode (Ep1) and the exceptions of real brokers
-// (Ep2). Without episodes, Ep2 is judged only if the scenario names it.
+// EpisodeChecks: judges the recovery after each episode (Ep1), and the exceptions, unexplained
+// stalls and busy loops of real brokers (Ep2 to Ep4). Without episodes, those three are judged only
+// if the scenario names them.
 #pragma once
 
 #include <map>
@@ -28,7 +29,7 @@ class EpisodeChecks final : public sim::EventObserver {
  public:
   explicit EpisodeChecks(const Scenario& scenario);
   void on_event(const sim::EventView& event) override;
-  // Returns the report with both properties. Call it once, after the last event.
+  // Returns the report with these properties. Call it once, after the last event.
   check::CheckReport added_to(check::CheckReport report);
   const std::vector<PlayedEpisode>& episodes() const { return episodes_; }
 
@@ -36,15 +37,20 @@ class EpisodeChecks final : public sim::EventObserver {
   struct Output {
     std::string name;
     ExceptionReader reader{};
-    EventHeader last{};  // of the latest line
+    EventHeader last{};                     // of the latest line
+    std::map<std::string, int> troubles{};  // how often each warning came in its second
   };
   void read(Output& output, std::string_view line);
+  void count_trouble(Output& output, const EventHeader& header, std::string_view line);
+  void judge(const check::Stall& stall);
 
   const std::vector<std::string> expected_;
-  std::map<int32_t, Output> outputs_;  // by node; empty if Ep2 is not judged
+  std::map<int32_t, Output> outputs_;  // by node; only real ones
   std::vector<PlayedEpisode> episodes_;
   check::PropertyResult recoveries_;
   check::PropertyResult exceptions_;
+  check::PropertyResult stalls_;
+  check::PropertyResult loops_;
 };
 
 }  // namespace faultline::scenarios

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "scenarios/harness/run/episodes.h"
 
-#include "broker/groups/group_place.h"
 #include "model/stalls/stall_finder.h"
+#include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/schema/config.h"
+#include "scenarios/harness/schema/description.h"
 
 namespace faultline::scenarios {
 
 Episodes::Episodes(const Scenario& scenario, const sim::FaultPlan& plan, sim::World& world,
                    const check::CheckSuite& checks, Links links)
-    : world_(world),
+    : operations_(scenario.operations),
+      world_(world),
       checks_(checks),
       monitor_(links.monitor),
       links_(std::move(links)),
@@ -18,10 +20,13 @@ Episodes::Episodes(const Scenario& scenario, const sim::FaultPlan& plan, sim::Wo
       since_(begin_ + seconds(2)) {
   for (const sim::PlannedFault& fault : plan.faults)
     if (fault.episode > 0) left_.insert(fault.episode);
+  for (const Operation& operation : operations_)
+    if (operation.episode > 0) left_.insert(operation.episode);
   const auto count = static_cast<int32_t>(broker_integer(scenario, "offsets.topic.num.partitions"));
-  monitor_.is_coordinator = [&checks, count](const std::string& group, int32_t node) {
+  monitor_.is_coordinator = [&checks, count, place_of = place_of_key(scenario)](
+                                const std::string& group, int32_t node) {
     return checks.cluster()
-               .at(std::string(check::kOffsetsTopic), groups::partition_of_group(group, count))
+               .at(std::string(check::kOffsetsTopic), place_of(group, count))
                .decided.leader == node;
   };
 }
@@ -31,18 +36,33 @@ void Episodes::enter(Phase phase) {
   since_ = world_.kernel().now();
 }
 
+const Operation* Episodes::open_operation() const {
+  const size_t left = links_.run.operations_left.size();
+  if (left == 0 || number_ == 0) return nullptr;
+  const Operation& next = operations_[operations_.size() - left];
+  return next.episode == number_ ? &next : nullptr;
+}
+
 void Episodes::step() {
   // Clients get so much time to ask for something, and must then receive it.
   constexpr Duration kTrial = milliseconds(500);
   const Instant now = world_.kernel().now();
-  if (phase_ == Phase::kFaults && !world_.lasts(number_)) {
+  const auto is_to_come = [&](const Operation& each) {
+    return each.episode == number_ && now < since_ + each.at;
+  };
+  if (phase_ == Phase::kFaults && !world_.lasts(number_) &&
+      std::ranges::none_of(operations_, is_to_come)) {
     world_.end_episode(number_);
     healed_ = now;
     monitor_.wants_preferred = false;
     enter(Phase::kCluster);
   }
   if (phase_ == Phase::kCluster && now >= since_) {
-    const std::optional<Unhealed> health = std::exchange(monitor_.health, std::nullopt);
+    std::optional<Unhealed> health = std::exchange(monitor_.health, std::nullopt);
+    if (const Operation* const open = open_operation();
+        open != nullptr && health && health->rule.empty())
+      health = {std::string(operation_name(open->kind)) + " completes",
+                "not carried out: " + links_.run.operations_left.front()};
     if (health && health->rule.empty()) return enter(Phase::kClients);
     if (health && (now - since_).ns > bounds_.cluster.ns()) return end(*health, bounds_.cluster);
     monitor_.is_asked = true;
@@ -73,6 +93,9 @@ void Episodes::end(const Unhealed& unhealed, const check::Bound& bound) {
   number_ = left_.extract(left_.begin()).value();
   links_.began({number_});
   world_.begin_episode(number_);
+  links_.run.episode = number_;
+  links_.run.episode_begin = now;
+  links_.run.episode_began.notify_all();
   enter(Phase::kFaults);
 }
 

@@ -10,6 +10,7 @@
 #include "broker/history/episodes.h"
 #include "model/check/suite.h"
 #include "scenarios/harness/run/bounds.h"
+#include "scenarios/harness/run/client_programs.h"
 #include "scenarios/harness/run/monitor_program.h"
 #include "sim/world/world.h"
 
@@ -19,6 +20,7 @@ class Episodes {
  public:
   struct Links {
     MonitorSignals& monitor;
+    RunSignals& run;
     std::function<void(const history::EpisodeBegan&)> began;
     std::function<void(const history::EpisodeEnded&)> ended;
   };
@@ -40,7 +42,10 @@ class Episodes {
 
   void enter(Phase phase);
   void end(const Unhealed& unhealed, const check::Bound& bound);
+  // Returns the next operation of this episode that has not been carried out, or null.
+  const Operation* open_operation() const;
 
+  const std::vector<Operation>& operations_;
   sim::World& world_;
   const check::CheckSuite& checks_;
   MonitorSignals& monitor_;

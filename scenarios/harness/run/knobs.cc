@@ -9,6 +9,7 @@
 
 #include "broker/base/assert.h"
 #include "scenarios/harness/run/draw_cluster.h"
+#include "scenarios/harness/run/draw_search.h"
 #include "scenarios/harness/run/draw_workload.h"
 #include "scenarios/harness/run/stream_topics.h"
 #include "scenarios/harness/schema/config.h"
@@ -130,6 +131,8 @@ void turn_chance(Ratio& value, const Ratio& standard, FaultKind kind, std::strin
 std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
   std::vector<Override> settings;
   const RandomFaults& random = scenario.faults.random;
+  if (scenario.faults.episodes > 0 && (random.clusters || random.workloads))
+    return draw_search(scenario, seed);
   if (random.profile != FaultProfile::kSwarm || !random.knobs) return settings;
   if (random.clusters) settings = draw_cluster(scenario, seed);
   if (random.workloads)

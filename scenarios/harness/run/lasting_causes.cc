@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/sites.h"
@@ -107,6 +108,15 @@ std::string lost_quorum(const Scenario& scenario, const check::Timeline& timelin
              : fmt::format("{} of {} controllers have lost their metadata", emptied, voters.size());
 }
 
+std::string unelected_leader(const std::vector<check::Stall>& stalls) {
+  constexpr std::string_view kCheck = "leader.imbalance.check.interval.seconds";
+  for (const check::Stall& stall : stalls)
+    for (const check::Cause& cause : stall.causes)
+      if (cause.setting == kCheck && cause.length_ns > seconds(5).ns)
+        return fmt::format("a last leader with a new disk waits for {}", kCheck);
+  return {};
+}
+
 std::string full_disk(const check::Load& load) {
   for (const check::Bottleneck& full : load.full)
     if (full.lasts && full.resource == history::ResourceUsed::kSpace)
@@ -128,8 +138,9 @@ std::vector<LastingCause> lasting_causes(const Scenario& scenario,
                         return protocol != each.config.end() && protocol->second == "consumer";
                       });
                     }});
-  for (std::string sentence : {expiring_timeout(scenario), outdated_node(scenario),
-                               lost_quorum(scenario, report.timeline), full_disk(report.load)})
+  for (std::string sentence :
+       {expiring_timeout(scenario), outdated_node(scenario), lost_quorum(scenario, report.timeline),
+        full_disk(report.load), unelected_leader(report.stalls)})
     causes.push_back(
         {std::move(sentence), [](std::string_view, const std::string&) { return true; }});
   std::erase_if(causes, [](const LastingCause& each) { return each.sentence.empty(); });
@@ -164,10 +175,22 @@ void permit(check::PropertyResult& result, const LastingCause& cause, std::strin
 
 }  // namespace
 
+bool waits_after_new_disk(const Scenario& scenario) {
+  return !scenario.cluster.has_own_brokers() ||
+         std::ranges::count(missing_rules(scenario), "elect_on_new_disk") > 0;
+}
+
 void permit_lasting_causes(const Scenario& scenario, check::CheckReport& report) {
   constexpr std::string_view kOfProgress[] = {"L1", "L2", "L3", "L4", "Gp5", "Gp7", "T7", "Sg4"};
   const auto is_vote = [](const check::Finding& each) {
     return each.rule == "no-vote-after-disk-loss";
+  };
+  const auto is_of_new_interval = [&](const check::Finding& each) {
+    return each.rule == "indexes-match-log" &&
+           std::ranges::any_of(scenario.operations, [&](const Operation& change) {
+             return change.topic == each.subject.partition.topic &&
+                    change.config.contains("index.interval.bytes");
+           });
   };
   const bool may_vote = scenario.rules != RuleSet::kFaultline &&
                         std::ranges::count(scenario.rules_on, "forgetful_observe") == 0;
@@ -176,6 +199,9 @@ void permit_lasting_causes(const Scenario& scenario, check::CheckReport& report)
     if (may_vote && result.property.id == "I9" && std::ranges::all_of(result.findings, is_vote))
       permit(result, {{}, [](std::string_view, const std::string&) { return true; }},
              "a controller voted with a new disk: controller.quorum.voters has no directory ids");
+    if (result.property.id == "S2" && std::ranges::all_of(result.findings, is_of_new_interval))
+      permit(result, {{}, [](std::string_view, const std::string&) { return true; }},
+             "older indexes differ from rebuilt ones: index.interval.bytes has changed");
     if (std::ranges::count(kOfProgress, result.property.id) == 0) continue;
     for (const LastingCause& cause : lasting_causes(scenario, report))
       if (result.violations > 0)

@@ -2,7 +2,6 @@
 #include "scenarios/harness/run/monitor_program.h"
 
 #include <algorithm>
-#include <set>
 
 #include <fmt/format.h>
 
@@ -10,8 +9,11 @@
 #include "broker/env/scope.h"
 #include "broker/history/commits.h"
 #include "broker/rpc/peer.h"
+#include "broker/wire/messages/consumer_group_describe.h"
+#include "broker/wire/messages/describe_groups.h"
 #include "broker/wire/messages/describe_quorum.h"
 #include "broker/wire/messages/elect_leaders.h"
+#include "broker/wire/messages/list_transactions.h"
 #include "broker/wire/messages/offset_fetch.h"
 
 namespace faultline::scenarios {
@@ -35,16 +37,22 @@ class MonitorProgram final : public sim::Program {
         scope_(env.executor) {
     config_.request_timeout = seconds(1) + scenario.cluster.network.latency.p99 * 20;
     for (const Endpoint& broker : config_.bootstrap_servers)
-      brokers_.push_back(std::make_unique<rpc::Peer>(env, config_, broker));
+      for (auto* const peers : {&brokers_, &hasty_})
+        peers->push_back(std::make_unique<rpc::Peer>(env, config_, broker));
   }
 
   Task<void> run() override {
-    std::set<std::string> groups;
+    // Without require_stable, the offsets of a transaction show only after its marker.
+    std::map<std::string, bool> may_use_transactions;  // by group
     for (const Client& client : scenario_.clients)
-      if (const auto id = client.config.find("group.id");
-          id != client.config.end() && !id->second.empty() &&
-          client.type != ClientType::kShareConsumer && groups.insert(id->second).second)
-        scope_.spawn(watch_offsets(id->second));
+      if (const auto id = client.config.find("group.id"); id != client.config.end() &&
+                                                          !id->second.empty() &&
+                                                          client.type != ClientType::kShareConsumer)
+        may_use_transactions[id->second] |= client.type != ClientType::kConsumer;
+    for (const auto& [group, may] : may_use_transactions) {
+      scope_.spawn(watch_offsets(group, kNumber));
+      if (!may) scope_.spawn(watch_offsets(group, kHastyMonitor));
+    }
     while (true) {
       const Result<void> slept = co_await env_.sleep(kLookEvery);
       if (!slept) co_return;
@@ -101,29 +109,46 @@ class MonitorProgram final : public sim::Program {
     co_return health;
   }
 
-  Task<void> watch_offsets(std::string group) {
-    while (true) {
+  Task<void> watch_offsets(std::string group, uint64_t number) {
+    constexpr int64_t kDescribeEvery = 4;
+    for (int64_t round = 1;; ++round) {
       const Result<void> slept = co_await env_.sleep(kLookEvery * 2);
       if (!slept) co_return;
-      for (int32_t node = 1; node <= std::ssize(brokers_); ++node)
-        if (signals_.is_coordinator(group, node)) co_await read_offsets(group, node);
+      for (int32_t node = 1; node <= std::ssize(brokers_); ++node) {
+        if (!signals_.is_coordinator(group, node)) continue;
+        co_await read_offsets(group, node, number);
+        if (number == kNumber && round % kDescribeEvery == 0) co_await describe(group, node);
+      }
     }
   }
 
-  Task<void> read_offsets(std::string group, int32_t node) {
+  // Only the exceptions that these requests cause are judged.
+  Task<void> describe(std::string group, int32_t node) {
+    rpc::Peer& broker = *brokers_[static_cast<size_t>(node) - 1];
+    wire::DescribeGroupsRequest classic;
+    wire::ConsumerGroupDescribeRequest consumer;
+    classic.groups = consumer.group_ids = {group};
+    [[maybe_unused]] const auto members = co_await broker.call(std::move(classic));
+    [[maybe_unused]] const auto consumers = co_await broker.call(std::move(consumer));
+    [[maybe_unused]] const auto transactions =
+        co_await broker.call(wire::ListTransactionsRequest());
+  }
+
+  Task<void> read_offsets(std::string group, int32_t node, uint64_t number) {
     wire::OffsetFetchRequest request;
     request.group_id = group;
-    request.require_stable = true;
+    request.require_stable = number != kHastyMonitor;
+    rpc::Peer& broker =
+        *(request.require_stable ? brokers_ : hasty_)[static_cast<size_t>(node) - 1];
     history::CommittedFound found{.group = group, .asked = 0, .offsets = {}};
-    found.asked = emit(env_.probe, kNumber, history::CommittedAsked{.group = group});
-    const auto known = co_await brokers_[static_cast<size_t>(node) - 1]->call(std::move(request),
-                                                                              kOneGroupVersion);
+    found.asked = emit(env_.probe, number, history::CommittedAsked{.group = group});
+    const auto known = co_await broker.call(std::move(request), kOneGroupVersion);
     if (known && known->error_code == Error::kNone && signals_.is_coordinator(group, node))
       for (const auto& topic : known->topics)
         for (const auto& each : topic.partitions)
           if (each.error_code == Error::kNone)
             found.offsets.push_back({topic.name, each.partition_index, each.committed_offset});
-    emit(env_.probe, kNumber, found);
+    emit(env_.probe, number, found);
   }
 
   Env& env_;
@@ -132,6 +157,8 @@ class MonitorProgram final : public sim::Program {
   MonitorSignals& signals_;
   client::ConnectionConfig config_;
   InOrder<std::vector<std::unique_ptr<rpc::Peer>>> brokers_;
+  // A request with require_stable may wait, and then blocks its connection.
+  InOrder<std::vector<std::unique_ptr<rpc::Peer>>> hasty_;
   Scope scope_;  // last member: its tasks use the others
 };
 

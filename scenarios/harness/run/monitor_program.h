@@ -17,6 +17,9 @@
 
 namespace faultline::scenarios {
 
+// The number of the monitor in events when it asks for offsets without require_stable.
+inline constexpr uint64_t kHastyMonitor = 1002;
+
 // A condition of recovery that does not hold. Result files contain the words of the rule.
 struct Unhealed {
   std::string rule;  // empty: all hold

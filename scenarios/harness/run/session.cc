@@ -323,6 +323,7 @@ class Run {
              std::pair<sim::PlannedFault, sim::FaultEffects>>
         all;
     for (const Site* const site : sites_) {
+      result_.paused.insert(site->world.paused().begin(), site->world.paused().end());
       // If the cluster did not start, no fault has been injected.
       std::vector<sim::FaultEffects> effects = site->world.effects();
       effects.resize(site->plan.faults.size());
@@ -434,7 +435,7 @@ class Run {
   void start_episodes() {
     const auto noted = [this](const auto& event) { note(event); };
     episodes_ = std::make_unique<Episodes>(scenario_, first_.plan, world_, judge_.checks(0),
-                                           Episodes::Links{monitor_, noted, noted});
+                                           Episodes::Links{monitor_, signals_, noted, noted});
     first_.nodes.start_monitor(monitor_);
     step_episodes();
   }
@@ -498,6 +499,9 @@ struct Session::State final : sim::EventObserver {
     ASSERT(!options.plan || scenario.parts.empty());
     for (const Scenario& part : parts_of(scenario))
       plans.push_back(options.plan ? *options.plan : derive_plan(part, options.seed));
+    for (sim::FaultPlan& plan : plans)
+      for (sim::PlannedFault& fault : plan.faults)
+        if (options.paused.contains(fault.id)) fault.thread = options.paused.at(fault.id);
     result.recorder = std::make_unique<sim::Recorder>(
         sim::Recorder::Options{.keep = options.keep_events ? sim::Recorder::Keep::kEvents
                                                            : sim::Recorder::Keep::kNothing});

@@ -70,6 +70,7 @@ struct RunOptions {
   // Called after every few thousand events. If it returns false, the run stops and is judged so
   // far.
   std::function<bool(const RunProgress&)> goes_on{};
+  sim::PausedThreads paused{};  // of an earlier run; they replace the draws
 };
 
 // A request that a broker failed on demand.
@@ -103,6 +104,7 @@ struct RunResult {
   std::vector<uint64_t> choices;
   std::vector<PassedPlace> places;  // until the faults were healed
   std::vector<PlayedEpisode> episodes;
+  sim::PausedThreads paused;
   bool replay_on_track = true;
   Duration simulated;
   // Why the run stopped early: a livelock, a failed set-up, or an audit that did not finish. Empty

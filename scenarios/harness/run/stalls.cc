@@ -5,11 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "broker/groups/group_place.h"
 #include "broker/server/server_events.h"
 #include "model/stalls/client_causes.h"
+#include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/run/build_world.h"
 #include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/run/lasting_causes.h"
 #include "scenarios/harness/run/quorum_facts.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/library_clients.h"
@@ -87,7 +88,8 @@ check::Setup setup_of(const Scenario& scenario) {
       .session_ns = milliseconds(number("broker.session.timeout.ms")).ns,
       .lag_ns = milliseconds(number("replica.lag.time.max.ms")).ns,
       .consumer_session_ns = milliseconds(number("group.consumer.session.timeout.ms")).ns,
-      .place_of = groups::partition_of_group};
+      .place_of = place_of_key(scenario)};
+  setup.waits_after_new_disk = waits_after_new_disk(scenario);
   if (!changes_quorum(scenario)) setup.voters = controllers_of(scenario);
   for (const Topic& topic : scenario.topics)
     setup.topics[topic.name] = {

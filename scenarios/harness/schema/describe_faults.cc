@@ -57,6 +57,7 @@ constexpr Word kTriggers[] = {
     {"end-txn", "A client begins to commit or abort a transaction."},
     {"offset-commit", "A client has sent a commit of offsets."},
     {"rebalance", "A client asks to join a group."},
+    {"operation", "The administrator begins one of `operations`."},
 };
 
 constexpr Word kCutFrom[] = {
@@ -140,6 +141,27 @@ void describe_storage_parameters(Visitor& v, Fault& fault) {
             fault.disk, {1, kDisksMax});
 }
 
+void describe_thread(Visitor& v, Fault& fault) {
+  const auto key = [&](std::string_view name, std::string_view doc, std::string_view otherwise) {
+    return Key{.name = name,
+               .doc = doc,
+               .applies = fault.kind == FaultKind::kThreadPause,
+               .applies_to = "thread_pause",
+               .default_text = otherwise};
+  };
+  v.text(key("thread", "A part of the thread's name, of which Linux keeps the first 15 characters.",
+             "any, except those of the virtual machine"),
+         fault.thread.name, Names::kAnything);
+  v.integer(
+      key("thread_number", "Which of the threads with that name, from 1 for the oldest.", "any"),
+      fault.thread.number, {1, 1'000'000});
+  v.text(key("call", "The system call after which the thread pauses, such as futex.",
+             "one that the seed draws"),
+         fault.thread.call, Names::kAnything);
+  v.duration(key("call_after", "How long calls pass before the thread can pause.", ""),
+             fault.thread.after, kTime);
+}
+
 void describe_other_parameters(Visitor& v, Fault& fault) {
   const FaultKind kind = fault.kind;
   v.duration({.name = "for",
@@ -199,12 +221,7 @@ void describe_other_parameters(Visitor& v, Fault& fault) {
             .applies = groups,
             .applies_to = kinds_with(sim::kTakesGroups)},
            fault.cut_from, kCutFrom);
-  v.text({.name = "thread",
-          .doc = "A part of the thread's name, of which Linux keeps the first 15 characters.",
-          .applies = kind == FaultKind::kThreadPause,
-          .applies_to = "thread_pause",
-          .default_text = "any, except those of the virtual machine"},
-         fault.thread, Names::kAnything);
+  describe_thread(v, fault);
 }
 
 void describe_victims(Visitor& v, Fault& fault) {
@@ -310,12 +327,18 @@ void describe_random(Visitor& v, Scenario& scenario) {
             random.aims);
   v.boolean({.name = "clusters",
              .doc = "Whether a swarm also draws the parts of the cluster that the file leaves "
-                    "open: up to 9 brokers, racks, replication, min.insync.replicas, acks."},
+                    "open: up to 9 brokers, racks, replication, min.insync.replicas, acks. With "
+                    "episodes: controllers, disks, releases, and faults of disks and clocks."},
             random.clusters);
   v.boolean({.name = "workloads",
              .doc = "Whether a swarm also draws the behaviour of clients and administrators that "
-                    "the file leaves open: transactions, groups, timeouts, operations."},
+                    "the file leaves open: transactions, groups, timeouts, operations. With "
+                    "episodes: more clients and topics, and operations."},
             random.workloads);
+  v.words({.name = "releases",
+           .doc = "With episodes and `clusters`, every third seed starts with the oldest of these "
+                  "releases, and restarts nodes with any of them."},
+          random.releases, release_words().first(release_words().size() - 1));
   v.duration({.name = "from", .doc = "Time before which no random fault starts."}, random.from,
              kTime);
   v.duration({.name = "quiet_after",

@@ -115,6 +115,11 @@ void describe_operation(Visitor& v, Operation& operation) {
             .doc = "The operation. It is repeated until the cluster has completed it.",
             .required = true},
            operation.kind, kKinds, /*selector=*/true);
+  v.integer(
+      {.name = "episode",
+       .doc = "The episode that the operation belongs to. `at` then counts from its beginning.",
+       .default_text = "none"},
+      operation.episode, {1, 1'000'000});
   const OperationKind kind = operation.kind;
   v.text({.name = "topic",
           .doc = "The topic. For operations on offsets, it selects all of its partitions.",

@@ -161,6 +161,9 @@ constexpr Word kRules[] = {
      "The last leader stays eligible, even if other in-sync replicas went down after it."},
     {"lead_only_with_copy",
      "A broker that returns with an empty disk does not lead while another replica has a copy."},
+    {"elect_on_new_disk",
+     "A last leader that returns with a new disk does not wait for the check of preferred "
+     "leaders."},
     {"prefer_old_copies",
      "An unclean election prefers replicas that are not just being added to the partition."},
     {"fence_without_delay",
@@ -266,7 +269,8 @@ void describe_expectation(Visitor& v, Expectation& expect) {
       expect.exit, {kAnyExit, 255});
   constexpr Bounds kLimit{milliseconds(100).ns, seconds(86'400).ns};
   v.duration_or(
-      {.name = "write_silence_max", .doc = "The longest wait of any producer on any partition."},
+      {.name = "write_silence_max",
+       .doc = "The longest stall of writes, and the longest wait of any record for its ack."},
       expect.write_silence_max, "any", kLimit);
   v.duration_or({.name = "read_silence_max",
                  .doc = "The longest time in which a group or consumer gets no new record of a "

@@ -83,6 +83,8 @@ struct RandomFaults {
   bool clusters = false;
   // A swarm also draws what clients and administrators do (run/draw_workload.h).
   bool workloads = false;
+  // With episodes, these two need no swarm, and mean what run/draw_search.h draws.
+  std::vector<std::string> releases;  // "4.0"
   Duration from = seconds(1);
   Duration quiet_after;             // no random fault starts later; default: end of the run
   std::vector<FaultBudget> budget;  // sorted by kind; each kind appears at most once

@@ -460,7 +460,9 @@ void Resolver::random() {
   RandomFaults& random = scenario_.faults.random;
   std::ranges::sort(random.budget, {}, [](const FaultBudget& b) { return b.fault.kind; });
   const std::string path = "faults.random";
-  if (random.profile != FaultProfile::kSwarm || !random.knobs) {
+  if (!random.releases.empty() && (!random.clusters || scenario_.faults.episodes == 0))
+    error(path + ".releases", "needs faults.episodes and faults.random.clusters");
+  if ((random.profile != FaultProfile::kSwarm || !random.knobs) && scenario_.faults.episodes == 0) {
     constexpr const char* kHint = "set \"profile\": \"swarm\" and \"knobs\": true";
     if (random.clusters) error(path + ".clusters", "needs a swarm with knobs", kHint);
     if (random.workloads) error(path + ".workloads", "needs a swarm with knobs", kHint);

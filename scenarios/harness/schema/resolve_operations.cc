@@ -38,7 +38,11 @@ class Checker {
   }
 
   void check(const Operation& operation, const std::string& path) {
-    if (operation.at >= scenario_.time)
+    if (operation.episode > 0 && !scenario_.faults.has_episodes())
+      error(path + ".episode", "the faults have no episodes");
+    else if (operation.episode == 0 && scenario_.operations.back().episode > 0)
+      error(path, "needs an \"episode\", because other operations have one");
+    if (operation.at >= scenario_.time && !scenario_.faults.has_episodes())
       error(path + ".at",
             fmt::format("{} is too late: the workload ends at {}", format_duration(operation.at),
                         format_duration(scenario_.time)));
@@ -186,9 +190,10 @@ void resolve_operations(const Scenario& scenario, const Places& places, Report& 
   Checker checker(scenario, places, report);
   for (size_t i = 0; i < scenario.operations.size(); ++i)
     checker.check(scenario.operations[i], fmt::format("operations[{}]", i));
+  const auto time_of = [](const Operation& each) { return std::pair(each.episode, each.at); };
   for (size_t i = 1; i < scenario.operations.size(); ++i) {
     const std::string path = fmt::format("operations[{}].at", i);
-    if (scenario.operations[i].at < scenario.operations[i - 1].at)
+    if (time_of(scenario.operations[i]) < time_of(scenario.operations[i - 1]))
       report.error(places.find(path), path, "operations must be sorted by time", {});
   }
 }

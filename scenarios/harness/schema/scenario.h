@@ -257,6 +257,7 @@ struct Operation {
   int64_t throttle = 0;                // of a reassignment, in bytes a second; 0: none
   std::vector<std::string> clients{};  // those that fail over to `site`
   std::string site{};
+  int64_t episode = 0;  // if not 0, `at` counts from the beginning of this episode
 };
 
 // Requests that the brokers fail on demand (broker/server/scripted_errors.h).

@@ -40,6 +40,8 @@ void resolve_releases(const Scenario& scenario, const Places& places, Report& re
       report.error(places.find(path), path, std::move(why), "add --brokers kafka");
   };
   check(cluster.release, "cluster.release");
+  for (const sim::BrokerRelease release : releases_to_draw(scenario))
+    check(release, "faults.random.releases");
   for (size_t i = 0; i < scenario.faults.timeline.size(); ++i)
     check(scenario.faults.timeline[i].release, fmt::format("faults.timeline[{}].release", i));
   for (const FaultBudget& budget : scenario.faults.random.budget)
@@ -118,8 +120,17 @@ std::string_view kafka_version(std::string_view software) {
   return is_version ? software.substr(1) : std::string_view();
 }
 
+std::set<sim::BrokerRelease> releases_to_draw(const Scenario& scenario) {
+  std::set<sim::BrokerRelease> releases;
+  for (size_t i = 0; i < release_words().size(); ++i)
+    if (std::ranges::count(scenario.faults.random.releases, release_words()[i].name) > 0)
+      releases.insert(static_cast<sim::BrokerRelease>(i));
+  return releases;
+}
+
 std::set<sim::BrokerRelease> releases_of(const Scenario& scenario) {
-  std::set<sim::BrokerRelease> releases{sim::BrokerRelease::kSame};
+  std::set<sim::BrokerRelease> releases = releases_to_draw(scenario);
+  releases.insert(sim::BrokerRelease::kSame);
   for (const Fault& fault : scenario.faults.timeline) releases.insert(fault.release);
   for (const FaultBudget& budget : scenario.faults.random.budget)
     releases.insert(budget.fault.release);

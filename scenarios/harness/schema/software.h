@@ -20,6 +20,7 @@ std::string_view kafka_version(std::string_view software);
 
 // Returns the releases that the brokers have at some time; kSame stands for the first one.
 std::set<sim::BrokerRelease> releases_of(const Scenario& scenario);
+std::set<sim::BrokerRelease> releases_to_draw(const Scenario& scenario);  // faults.random.releases
 // Returns the software of a broker with this release. If the cluster runs another release of Apache
 // Kafka, that is a name such as "kafka-4.1".
 std::string software_of(const Cluster& cluster, sim::BrokerRelease release);

@@ -47,12 +47,13 @@ struct Caller {
   // The inverse of real_path(), for an absolute path.
   std::string guest_path(const std::string& real) const;
   std::string place_of(int64_t descriptor) const;  // for a descriptor of the kernel
-  // Replaces the real modification times in the `Status` that the kernel has just written to
+  // Replaces the real times and numbers in the `Status` that the kernel has just written to
   // `address`.
   template <class Status>
-  void correct_times(uint64_t address) const {
+  void correct_status(uint64_t address, std::string_view path = {}) const {
     auto status = memory().get<Status>(address);
     system.file_times.correct(status);
+    system.inodes.correct(status, path);
     memory().put(address, status);
   }
   // Returns the time until which this call on a socket may wait.

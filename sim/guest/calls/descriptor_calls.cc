@@ -241,7 +241,7 @@ int64_t tell_status(Caller& caller) {
   const File* const file = caller.file();
   if (is_of_kernel(caller.descriptor()) || caller.file_as<KernelFile>() != nullptr) {
     const int64_t result = caller.perform(caller.call());
-    if (result == 0) caller.correct_times<struct stat>(caller.arg(1));
+    if (result == 0) caller.correct_status<struct stat>(caller.arg(1));
     return result;
   }
   if (file == nullptr) return -EBADF;

@@ -22,7 +22,6 @@ constexpr int64_t kEndOfFolder = int64_t{1} << 30;  // every file system can see
 struct FolderEntry {
   int64_t position = 0;
   std::string name;
-  ino_t inode = 0;
   uint8_t type = 0;
 };
 
@@ -31,18 +30,17 @@ std::vector<FolderEntry> entries_from(DIR* folder, int64_t from, uint64_t salt) 
   while (const dirent* const each = ::readdir(folder)) {
     const std::string_view name = each->d_name;
     const auto position = static_cast<int64_t>(hash64(as_bytes(name), salt) % kEndOfFolder);
-    if (position >= from)
-      entries.push_back({position, std::string(name), each->d_ino, each->d_type});
+    if (position >= from) entries.push_back({position, std::string(name), each->d_type});
   }
   std::ranges::sort(entries, {},
                     [](const FolderEntry& each) { return std::tie(each.position, each.name); });
   return entries;
 }
 
-void append_entry(const FolderEntry& entry, int64_t next, std::string& bytes) {
+void append_entry(const FolderEntry& entry, ino_t inode, int64_t next, std::string& bytes) {
   constexpr size_t kHead = offsetof(dirent64, d_name);
   dirent64 head{};
-  head.d_ino = entry.inode;
+  head.d_ino = inode;
   head.d_off = next;
   head.d_reclen = static_cast<uint16_t>((kHead + entry.name.size() + 8) / 8 * 8);
   head.d_type = entry.type;
@@ -80,7 +78,10 @@ int64_t list_folder(Caller& caller) {
   int64_t end = kEndOfFolder;
   for (size_t i = 0; i < entries.size(); ++i) {
     const int64_t next = i + 1 < entries.size() ? entries[i + 1].position : kEndOfFolder;
-    append_entry(entries[i], next, bytes);
+    struct stat status{};
+    ::lstat((place + "/" + entries[i].name).c_str(), &status);
+    caller.system.inodes.correct(status, entries[i].name);
+    append_entry(entries[i], status.st_ino, next, bytes);
     if (bytes.size() > static_cast<uint32_t>(caller.arg(2))) break;
     if (next == entries[i].position) continue;  // names with one hash stay together
     size = bytes.size();

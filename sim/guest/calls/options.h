@@ -10,6 +10,7 @@
 
 #include "broker/base/time.h"
 #include "broker/env/task.h"
+#include "sim/guest/calls/inodes.h"
 #include "sim/guest/calls/overlay.h"
 #include "sim/guest/calls/paths.h"
 #include "sim/guest/tracing/launch.h"
@@ -56,13 +57,15 @@ struct Options {
   std::vector<std::string> shown;  // real directories in /tmp that the guest sees as they are
   std::vector<Mount> mounts;
   Overlay* overlay = nullptr;      // must outlive the guest; null: it changes real directories
+  Inodes* inodes = nullptr;        // must outlive the guest; null: each process has its own numbers
   std::string reported_from;       // events name files below this directory relative to it
   WallTime real_begin{INT64_MAX};  // files changed since then have simulated times
   Duration call_time = microseconds(1);  // duration of a held call
   Duration slow_read{};                  // added to some reads of the clock: see is_slow_read()
   GuestDisk* disk = nullptr;             // must outlive the guest; null: the kernel syncs files
   bool reports_effects = false;          // on files, to the observer
-  std::string calls_file;                // lists each held call, for debugging; empty: none
+  bool brakes_floods = false;  // printing becomes slow if the same text is printed again and again
+  std::string calls_file;      // lists each held call, for debugging; empty: none
 };
 
 // A connection of a guest.

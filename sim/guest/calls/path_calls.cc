@@ -88,6 +88,26 @@ int64_t pass_paths(Caller& caller) {
   return call.pass();
 }
 
+// For a call that removes or replaces the name `kGone`.
+template <PathArgument kGone, PathArgument... kOthers>
+int64_t remove_path(Caller& caller) {
+  RealCall call(caller);
+  (call.translate(kOthers), ...);
+  call.translate(kGone);
+  std::string real =
+      caller.real_path(path_at(caller, kGone.number), kGone.folder(caller), kGone.use);
+  if (!real.starts_with('/')) real = caller.place_of(int64_t{kGone.folder(caller)}) + "/" + real;
+  struct stat gone{};
+  const bool has_flags = caller.call().number == SYS_renameat2 && caller.arg(4) != 0;
+  if (has_flags || ::lstat(real.c_str(), &gone) != 0 || !caller.system.inodes.knows(gone) ||
+      (gone.st_nlink > 1 && !S_ISDIR(gone.st_mode)))
+    return call.pass();
+  const int64_t result = call.perform();
+  if (struct stat now{}; ::lstat(real.c_str(), &now) != 0 || now.st_ino != gone.st_ino)
+    caller.system.inodes.note_deleted(gone);
+  return result;
+}
+
 template <PathArgument kFrom, PathArgument kTo>
 int64_t rename_path(Caller& caller) {
   if (const Overlay* const overlay = caller.system.options.overlay) {
@@ -100,7 +120,7 @@ int64_t rename_path(Caller& caller) {
     if (struct stat status{}; overlay->is_above(to, from) && ::lstat(from.c_str(), &status) == 0)
       return -ENOTEMPTY;
   }
-  return pass_paths<kFrom, kTo>(caller);
+  return remove_path<kTo, kFrom>(caller);
 }
 
 // The kernel follows links by itself, so a target in the guest's /tmp is stored as a real path.
@@ -167,7 +187,8 @@ Task<int64_t> open_file(Caller& caller) {
   }
   if (is_of_real_machine(path)) co_return -ENOENT;
   if ((flags & (O_ACCMODE | O_TRUNC | O_DIRECTORY)) == O_RDONLY)
-    caller.system.read_files.note(path, caller.place_of(path, argument.folder(caller)));
+    caller.system.read_files.note(path, caller.place_of(path, argument.folder(caller)),
+                                  caller.thread.real);
   if ((flags & O_CREAT) != 0) argument.use = kCreates;
   argument.use.follows_link =
       (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
@@ -180,13 +201,15 @@ Task<int64_t> open_file(Caller& caller) {
   if (opened < 0) co_return opened;
   report_lasting_write(caller, path, opened);
   caller.system.file_times.note_opened(caller.place_of(opened), caller.system.env.clock.wall_now());
+  caller.system.inodes.note_opened(caller.place_of(opened));
   co_return opened;
 }
 
 template <PathArgument kPath, size_t kStatus, class Status = struct stat>
 int64_t tell_kernels_status(Caller& caller) {
   const int64_t result = RealCall(caller).translate(kPath).perform();
-  if (result == 0) caller.correct_times<Status>(caller.arg(kStatus));
+  if (result == 0)
+    caller.correct_status<Status>(caller.arg(kStatus), path_at(caller, kPath.number));
   return result;
 }
 
@@ -301,9 +324,9 @@ constexpr AnsweredCall kPathCalls[] = {
     {SYS_mknod, "mknod", Held::kAlways, &pass_paths<plain(0, kCreates)>},
     {SYS_mkdirat, "mkdirat", Held::kAlways, &pass_paths<in_folder(1, kCreates)>},
     {SYS_mknodat, "mknodat", Held::kAlways, &pass_paths<in_folder(1, kCreates)>},
-    {SYS_rmdir, "rmdir", Held::kAlways, &pass_paths<plain(0, kReplaces)>},
-    {SYS_unlink, "unlink", Held::kAlways, &pass_paths<plain(0, kReplaces)>},
-    {SYS_unlinkat, "unlinkat", Held::kAlways, &pass_paths<in_folder(1, kReplaces)>},
+    {SYS_rmdir, "rmdir", Held::kAlways, &remove_path<plain(0, kReplaces)>},
+    {SYS_unlink, "unlink", Held::kAlways, &remove_path<plain(0, kReplaces)>},
+    {SYS_unlinkat, "unlinkat", Held::kAlways, &remove_path<in_folder(1, kReplaces)>},
     {SYS_rename, "rename", Held::kAlways, &rename_path<plain(0, kReplaces), plain(1, kReplaces)>},
     {SYS_renameat, "renameat", Held::kAlways,
      &rename_path<in_folder(1, kReplaces), in_folder(3, kReplaces)>},

@@ -24,7 +24,7 @@ int64_t become_program(Caller& caller) {
   const std::string path = caller.memory().text(caller.arg(number));
   const int folder = number == 1 ? caller.descriptor() : AT_FDCWD;
   const std::string real = caller.real_path(path, folder);
-  caller.system.read_files.note(path, caller.place_of(path, folder));
+  caller.system.read_files.note(path, caller.place_of(path, folder), caller.thread.real);
   SystemCall call = caller.call();
   if (real != path && real.size() < kPageBytes) {
     std::memcpy(caller.system.tracer.room(), real.c_str(), real.size() + 1);

@@ -30,6 +30,21 @@ std::string lines_of_file(const std::string& path, std::string_view prefix = {})
   return text;
 }
 
+// Returns the first bytes that the thread would read. Leaves out what a read would take from it.
+std::string start_of_proc_file(std::string path, pid_t thread) {
+  for (const std::string_view own : {"/proc/self/", "/proc/thread-self/"})
+    if (path.starts_with(own)) path.replace(0, own.size(), "/proc/" + std::to_string(thread) + "/");
+  struct stat status{};
+  if (::lstat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode) || path.ends_with("/kmsg"))
+    return {};
+  std::string bytes(1 << 16, '\0');
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+  if (file < 0) return {};
+  bytes.resize(static_cast<size_t>(std::max<ssize_t>(0, ::read(file, bytes.data(), bytes.size()))));
+  ::close(file);
+  return bytes;
+}
+
 void note_input(Probe& probe, std::string name, std::string_view value) {
   emit(probe, 0,
        history::FileRead{.path = std::move(name), .size = 0, .digest = hash64(as_bytes(value))});
@@ -69,10 +84,10 @@ std::string ReadFiles::name_of(const std::string& path, const std::string& real)
   return !from.empty() && name.starts_with(from + "/") ? name.substr(from.size() + 1) : name;
 }
 
-void ReadFiles::note(const std::string& path, const std::string& real) {
+void ReadFiles::note(const std::string& path, const std::string& real, pid_t thread) {
   if (noted_.insert("").second) note_machine(probe_, options_);
-  if (path.starts_with("/proc/sys/") && noted_.insert(path).second)
-    note_input(probe_, "<" + path + ">", lines_of_file(path));
+  if (path.starts_with("/proc/") && noted_.insert(path).second)
+    note_input(probe_, "<" + path + ">", start_of_proc_file(real, thread));
   if (is_of_machine(path) || !noted_.insert(path).second) return;
   const std::string name = name_of(path, real);
   if (name.empty()) return;

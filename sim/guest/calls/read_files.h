@@ -15,8 +15,8 @@ class ReadFiles {
  public:
   ReadFiles(Probe& probe, const Options& options) : probe_(probe), options_(options) {}
 
-  // Call before the guest opens `path`, which is `real` on this machine.
-  void note(const std::string& path, const std::string& real);
+  // Call before the real thread `thread` opens `path`, which is `real` on this machine.
+  void note(const std::string& path, const std::string& real, pid_t thread);
 
  private:
   std::string name_of(const std::string& path, const std::string& real) const;

@@ -61,6 +61,8 @@ class System {
   Printer printer;
   ReadFiles read_files;
   FileTimes file_times;
+  Inodes own_inodes;
+  Inodes& inodes = options.inodes == nullptr ? own_inodes : *options.inodes;
   NamedPipes named_pipes;  // must outlive the files
   OpenFiles files;
   Futexes futexes;

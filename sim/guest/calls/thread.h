@@ -41,6 +41,7 @@ struct PollCounts {
   Instant since{};
   int in_vain = 0;
   int found = 0;
+  int turns = 0;  // one can have a thousand reads of the clock
 };
 
 // What a thread has done since it last waited or did any work: see SpinWatch.

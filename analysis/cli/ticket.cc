@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "analysis/cli/ticket.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/cli/applications.h"
+#include "analysis/explain/why/explain.h"
+#include "analysis/explain/why/why_text.h"
+#include "analysis/search/shrink/signature.h"
+#include "model/state/event_bus.h"
+#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/run/server_properties.h"
+#include "sim/trace/print.h"
+
+namespace faultline::cli {
+namespace {
+
+using TicketFiles = std::map<std::string, std::string>;
+
+// Adds the logs, the inputs, the faults, and the batches of the partitions that the finding names.
+void add_ticket_events(const sim::RunFile& run, const std::string& detail, TicketFiles& files) {
+  const sim::EventPrinter printer(run);
+  std::set<std::string> inputs;
+  for (uint64_t i = run.events.first_index(); i < run.events.end_index(); ++i) {
+    const sim::EventView event = run.events.at(i);
+    const auto list = [&](const char* file) { files[file] += printer.line(event) + "\n"; };
+    const auto list_batch = [&](const auto& log) {
+      if (detail.contains(fmt::format("{}-{}", log.topic, log.partition))) list("batches.txt");
+    };
+    check::deliver(event, [&](const history::LinePrinted& line) {
+      files[search::file_name_part(printer.node_name(event.header.node)) + ".log"] +=
+          fmt::format("{} {}\n", sim::time_text(event.header.time_ns), line.text);
+    });
+    check::deliver(event, [&](const history::FileRead& file) {
+      inputs.insert(fmt::format("{} {:016x}\n", file.path, file.digest));
+    });
+    check::deliver(event, [&](const history::BrokerStarted& broker) {
+      inputs.insert("# " + broker.software + "\n");
+    });
+    check::deliver(event, [&](const history::LogAppended& log) { list_batch(log); });
+    check::deliver(event, [&](const history::LogTruncated& log) { list_batch(log); });
+    switch (event.header.kind) {
+      case history::TransactionWritten::kType.id: list("batches.txt"); break;
+      case history::EpisodeBegan::kType.id:
+      case history::FaultInjected::kType.id:
+      case history::FaultHealed::kType.id:
+      case history::OperationAsked::kType.id:
+      case history::NodeStarted::kType.id:
+      case history::PartitionDecided::kType.id: list("timeline.txt"); break;
+      default: break;
+    }
+  }
+  files["inputs.txt"] = fmt::format("# Faultline {}\n{}", run.info.build, fmt::join(inputs, ""));
+}
+
+std::string ticket_text(const search::Diagnosis& found, const search::ShortFinding& made,
+                        const search::Results& others) {
+  const scenarios::Scenario& scenario = made.scenario;
+  const search::Outcome& outcome = made.played.outcome;
+  const auto again = std::ranges::count_if(
+      others.outcomes, [&](const auto& each) { return shows(each.second, found.key()); });
+  return fmt::format(
+      R"({title}
+
+status      {status}
+brokers     {brokers}
+broken      {rule}
+observed    {detail}
+signs       {signs}
+reproduces  {own}, and with {again} of {others} other seeds
+
+    faultline run scenario.json{permission}
+    faultline replay run.flrun{permission}
+
+All times are simulated seconds. The files, as far as the run has them:
+
+scenario.json  the cluster, the clients and the faults
+why.txt        what led to the finding
+timeline.txt   faults, operations, starts and elections
+batches.txt    what each replica has appended to the partition, and all markers
+*.properties   the settings of each node
+*.log          what each real program has printed
+inputs.txt     the versions, and a digest of each input from this machine
+)",
+      fmt::arg("title", found.bug.empty() ? "Broken: " + shrink::words_of(found.finding.signature)
+                                          : found.bug),
+      fmt::arg("status", found.bug.empty()
+                             ? "new: it fits no known bug, and may be a fault of the simulator"
+                             : "known"),
+      fmt::arg("brokers",
+               scenario.cluster.has_own_brokers() || outcome.releases.empty()
+                   ? scenario.cluster.software
+                   : fmt::format("Apache Kafka {}", fmt::join(outcome.releases, " and "))),
+      fmt::arg("rule", shrink::words_of(found.finding.signature)),
+      fmt::arg("detail", found.finding.detail),
+      fmt::arg("signs", found.finding.signs.empty()
+                            ? "none"
+                            : fmt::format("{}", fmt::join(found.finding.signs, "; "))),
+      fmt::arg("own", fmt::format("{}with its seed {}", shows(outcome, found.key()) ? "" : "NOT ",
+                                  scenario.seed)),
+      fmt::arg("again", again), fmt::arg("others", others.outcomes.size()),
+      fmt::arg("permission", permission_for(scenario)));
+}
+
+}  // namespace
+
+TicketFiles ticket_files(const search::Diagnosis& found, const search::ShortFinding& made,
+                         const search::Results& others) {
+  const scenarios::Scenario& scenario = made.scenario;
+  const search::Diagnosis here = find_cause(made.played.outcome, found.key()).value_or(found);
+  TicketFiles files{{"README.txt", ticket_text(here, made, others)},
+                    {"scenario.json", to_json(scenario)},
+                    {"run.flrun", std::string(made.played.run.text())}};
+  const std::vector<scenarios::Broker> nodes = scenario.cluster.nodes();
+  for (size_t i = 0; i < nodes.size(); ++i)
+    files[search::file_name_part(nodes[i].id) + ".properties"] =
+        scenario.cluster.has_own_brokers() ? scenarios::properties_text(scenario.cluster.config)
+                                           : scenario.host->properties_of(scenario, i);
+  const Result<sim::RunFile> run = sim::decode_run(made.played.run.view());
+  if (!run) return files;
+  add_ticket_events(*run, here.finding.detail, files);
+  const Result<why::Explanation> told =
+      why::explain(*run, {.property = shrink::property_of(here.finding.signature),
+                          .detected_ns = here.finding.detected_ns});
+  files["why.txt"] = told ? why::why_text(*told, {.columns = 120}) : told.error().detail + "\n";
+  return files;
+}
+
+}  // namespace faultline::cli

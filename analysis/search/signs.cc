@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "analysis/search/signs.h"
+
+#include <algorithm>
+
+#include "model/state/event_bus.h"
+#include "scenarios/harness/run/monitor_program.h"
+
+namespace faultline::search {
+
+void Signs::on_event(const sim::EventView& event) {
+  if (next_ != nullptr) next_->on_event(event);
+  cluster_.read(event);
+  check::deliver(event, [&](const history::EpisodeBegan& began) {
+    episode_ = began.number;
+    restarted_.clear();
+  });
+  check::deliver(event, [&](const history::BrokerStarted& started) {
+    constexpr std::string_view kKafka = "Apache Kafka ";
+    if (started.software.starts_with(kKafka))
+      releases_.insert(
+          started.software.substr(0, started.software.find(',')).substr(kKafka.size()));
+    restarted_.insert(event.header.node);
+  });
+  check::deliver(
+      event, [&](const history::LinePrinted& line) { read_line(event.header.node, line.text); });
+  read_logs(event);
+  read_offsets(event);
+}
+
+void Signs::read_line(int32_t node, const std::string& line) {
+  if (line.contains("Couldn't find leader endpoint for partitions"))
+    seen_.push_back({sign::kSkippedMarker, episode_, line});
+  if (line.contains("Found invalid offset during recovery"))
+    seen_.push_back(
+        {sign::kFailedRecovery, episode_, line.contains(check::kMetadataTopic) ? "" : line});
+  if (line.contains("Out of order sequence number") && restarted_.contains(node))
+    seen_.push_back({sign::kRetryAfterRestart, episode_, line});
+  if (line.contains("retrying with current coordinator epoch") &&
+      marker_retries_.insert(episode_).second)
+    seen_.push_back({sign::kRetriedMarker, episode_});
+  if (line.contains("retry appending")) seen_.push_back({sign::kQueuedCompletion, episode_});
+}
+
+// Returns whether each replica that may lead next has this record.
+bool Signs::is_everywhere(const TopicPartition& partition, Offset offset) {
+  const auto has_it = [&](int32_t node) { return ends_[{node, partition}] > offset; };
+  const history::PartitionDecided& decided = cluster_.at(partition).decided;
+  return std::ranges::all_of(decided.in_sync, has_it) &&
+         std::ranges::all_of(decided.eligible, has_it);
+}
+
+void Signs::read_logs(const sim::EventView& event) {
+  const int32_t node = event.header.node;
+  const auto end = [&](const auto& log) -> Offset& {
+    return ends_[{node, {log.topic, log.partition}}];
+  };
+  check::deliver(event, [&](const history::LogRecovered& log) { end(log) = log.end_offset; });
+  check::deliver(event, [&](const history::LogTruncated& log) { end(log) = log.end_offset; });
+  check::deliver(event, [&](const history::LogDeleted& log) {
+    const check::PartitionState& state = cluster_.at(log);
+    if (std::ranges::count(state.decided.eligible, node) > 0)
+      seen_.push_back({sign::kRemovedEligible, episode_, state.name.to_string()});
+  });
+  check::deliver(event, [&](const history::LogAppended& log) {
+    const check::PartitionState& state = cluster_.at(log);
+    end(log) = log.batch.last_offset + 1;
+    is_original_ = batches_.emplace(state.name, log.batch.base_offset, log.batch.crc).second;
+    const check::Term term = state.term_of(node);
+    if (is_original_ && log.topic.starts_with("__") && restarted_.contains(node) &&
+        term.is_reopened && !term.is_claimed)
+      seen_.push_back({sign::kEarlyWrite, episode_, "", state.name, log.batch.base_offset});
+  });
+  check::deliver(event, [&](const history::TransactionWritten& written) {
+    if (!is_original_) return;
+    const int32_t before = std::exchange(epochs_[written.producer_id], written.epoch);
+    if (written.what == "PrepareAbort" && written.epoch > before + 1)
+      seen_.push_back({sign::kTwoEpochs, episode_});
+    if (written.what.starts_with("Prepare"))
+      decisions_[written.producer_id] = {{written.topic, written.partition}, written.offset};
+    const auto decision = decisions_.find(written.producer_id);
+    if (written.what.ends_with("marker") && decision != decisions_.end() &&
+        !is_everywhere(decision->second.first, decision->second.second))
+      seen_.push_back({sign::kEarlyMarker, episode_});
+  });
+  // Faultline's own broker reports what it has loaded.
+  check::deliver(event, [&](const history::TransactionDecided& decided) {
+    if (decided.progress != history::TransactionDecided::kLoaded ||
+        !decided.phase.starts_with("Prepare"))
+      return;
+    for (const check::PartitionState& state : cluster_.partitions_of(check::kTransactionsTopic))
+      if (state.is_claimed_by(node) && !is_everywhere(state.name, end(state.name) - 1))
+        seen_.push_back({sign::kEarlyMarker, episode_});
+  });
+}
+
+void Signs::read_offsets(const sim::EventView& event) {
+  check::deliver(event, [&](const history::WatermarkMoved& moved) {
+    watermarks_[{event.header.node, {moved.topic, moved.partition}}] = moved.offset;
+  });
+  if (event.header.entity != scenarios::kHastyMonitor) return;
+  // Also true if the logs of the topic are not watched.
+  const auto is_behind = [&](const check::PartitionState& state) {
+    const check::Term term = state.term_of(state.decided.leader);
+    return term.epoch < state.decided.epoch || term.start == 0 ||
+           watermarks_[{term.node, state.name}] < term.start;
+  };
+  if (event.header.kind == history::CommittedAsked::kType.id &&
+      std::ranges::any_of(cluster_.partitions_of(check::kOffsetsTopic), is_behind))
+    hasty_.insert(event.header.id);
+  check::deliver(event, [&](const history::CommittedFound& found) {
+    if (hasty_.erase(found.asked) > 0) hasty_.insert(event.header.id);
+  });
+}
+
+std::set<std::string> Signs::of(const check::Finding& finding,
+                                std::span<const scenarios::PlayedEpisode> episodes) const {
+  if (!finding.events.empty() && hasty_.contains(finding.events.back()))
+    return {std::string(sign::kHastyRead)};
+  const int64_t shown = episode_of(episodes, finding);
+  const int64_t begun =
+      episode_of(episodes, {.since_ns = finding.since_ns, .detected_ns = finding.since_ns});
+  const check::Subject& subject = finding.subject;
+  std::set<std::string> signs;
+  for (const Seen& each : seen_) {
+    const bool fits = each.line.empty() || subject.partition.topic.empty() ||
+                      each.line.contains(subject.partition.to_string());
+    const bool is_there = each.partition == subject.partition && subject.from <= each.offset &&
+                          each.offset < subject.end;
+    if (is_there || (fits && (each.episode == shown || each.episode == begun)))
+      signs.emplace(each.words);
+  }
+  return signs;
+}
+
+}  // namespace faultline::search
