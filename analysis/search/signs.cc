@@ -24,6 +24,10 @@ void Signs::on_event(const sim::EventView& event) {
   });
   check::deliver(
       event, [&](const history::LinePrinted& line) { read_line(event.header.node, line.text); });
+  check::deliver(event, [&](const history::FaultInjected& fault) {
+    if (fault.what == "power_loss" || fault.what == "connection_reset")
+      cut_ns_ = event.header.time_ns;
+  });
   read_logs(event);
   read_offsets(event);
 }
@@ -39,6 +43,12 @@ void Signs::read_line(int32_t node, const std::string& line) {
   if (line.contains("retrying with current coordinator epoch") &&
       marker_retries_.insert(episode_).second)
     seen_.push_back({sign::kRetriedMarker, episode_});
+  const auto is_early = [&](const Seen& each) {
+    return each.words == sign::kEarlyMarker && each.episode == episode_;
+  };
+  if (line.contains("has permanently failed") && line.contains("InvalidProducerEpoch") &&
+      std::ranges::any_of(seen_, is_early))
+    seen_.push_back({sign::kOvertakenMarker, episode_});
   if (line.contains("retry appending")) seen_.push_back({sign::kQueuedCompletion, episode_});
 }
 
@@ -78,6 +88,11 @@ void Signs::read_logs(const sim::EventView& event) {
       seen_.push_back({sign::kTwoEpochs, episode_});
     if (written.what.starts_with("Prepare"))
       decisions_[written.producer_id] = {{written.topic, written.partition}, written.offset};
+    const int64_t now_ns = event.header.time_ns;
+    if (written.what.starts_with("Prepare")) decided_ns_[written.producer_id] = now_ns;
+    if (written.what.starts_with("Complete") && cut_ns_ >= 0 && now_ns < cut_ns_ + seconds(45).ns &&
+        now_ns > std::max(cut_ns_, decided_ns_[written.producer_id]) + seconds(25).ns)
+      seen_.push_back({sign::kDeadConnection, episode_});
     const auto decision = decisions_.find(written.producer_id);
     if (written.what.ends_with("marker") && decision != decisions_.end() &&
         !is_everywhere(decision->second.first, decision->second.second))

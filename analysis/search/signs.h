@@ -30,6 +30,10 @@ inline constexpr std::string_view kQueuedCompletion =
 inline constexpr std::string_view kRetriedMarker = "a coordinator retried a marker";
 inline constexpr std::string_view kRemovedEligible = "a removed replica stayed an eligible leader";
 inline constexpr std::string_view kTwoEpochs = "an abort raised the epoch of its producer twice";
+inline constexpr std::string_view kDeadConnection =
+    "a transaction completed 25 s or more after a power loss or a reset";
+inline constexpr std::string_view kOvertakenMarker =
+    "after a decision that was not committed, a marker was rejected for its epoch";
 }  // namespace sign
 
 class Signs final : public sim::EventObserver {
@@ -71,6 +75,8 @@ class Signs final : public sim::EventObserver {
   bool is_original_ = false;  // no node has had the latest batch before
   std::map<ProducerId, std::pair<TopicPartition, Offset>> decisions_;  // the latest of each
   std::map<ProducerId, int32_t> epochs_;
+  int64_t cut_ns_ = -1;  // the latest power loss or reset of connections
+  std::map<ProducerId, int64_t> decided_ns_;
   std::set<EventId> hasty_;  // requests and their responses
 };
 

@@ -45,11 +45,14 @@ constexpr int kOwnWakeupsFree = 20;
 constexpr Duration kClockReadsFree = microseconds(500);
 constexpr Duration kClockSlowdownStep = microseconds(25);
 constexpr int64_t kClockSlowdownMax = 200;
+// With Options::brakes_loops, reads beyond a burst are slow whatever other calls the thread makes.
+// A JVM that loads classes reads the clock tens of thousands of times.
+constexpr int64_t kReadsOfBurst = 200'000;
+constexpr Duration kBrakedRead = microseconds(40);
 // A thread that polls this often in a second but rarely finds anything is reported. Threads
 // that wait for the next event poll less often, even if they wait only some milliseconds.
 constexpr int kVainLooksMin = 500;
 constexpr int kVainLooksShare = 10;
-constexpr int kBusyTurnsMin = 50;
 constexpr Duration kLooksCounted = seconds(1);
 
 bool reads_clock(int64_t call) { return call == SYS_clock_gettime || call == SYS_gettimeofday; }
@@ -167,7 +170,7 @@ class GuestProgram final : public sim::Program {
   std::function<void(std::string_view)> observed(std::function<void(std::string_view)> print) {
     return [this, print = std::move(print)](std::string_view text) {
       if (options_.on_printed) options_.on_printed(text);
-      if (options_.brakes_floods) floods_.note(text, processor_.local_time());
+      if (options_.brakes_loops) floods_.note(text, processor_.local_time());
       print(text);
     };
   }
@@ -207,7 +210,10 @@ class GuestProgram final : public sim::Program {
           const Duration slow = slow_reads(*thread, spun);
           spun = reads_clock(thread->call.number) ? spun + std::max(reading, options_.call_time)
                                                   : Duration{};
-          if (spun > kClockReadsFree) reading = slow_down(*thread, reading, spun);
+          if (options_.brakes_loops)
+            reading = reading + throttle(*thread, reading);
+          else if (spun > kClockReadsFree)
+            reading = slow_down(*thread, reading, spun);
           const bool goes_on = co_await serve(thread, processor_.local_time() + reading + slow);
           if (!goes_on) co_return look_for_end();
           break;
@@ -233,8 +239,22 @@ class GuestProgram final : public sim::Program {
   // Returns how long these reads take for a thread that has spun on the clock for this long.
   Duration slow_down(Thread& thread, Duration reading, Duration spun) {
     thread.looks.in_vain += static_cast<int>(reading.ns / GuestClock::kReadPriceNs);
-    count_look(thread, /*has_found=*/false);
-    return {reading.ns * std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax)};
+    const Duration time = reading * std::min(spun.ns / kClockSlowdownStep.ns, kClockSlowdownMax);
+    count_look(thread, /*has_found=*/false, time);
+    return time;
+  }
+
+  // Returns how long the thread must wait because it has read the clock too often.
+  Duration throttle(Thread& thread, Duration reading) {
+    const Instant now = processor_.local_time();
+    const int64_t reads =
+        reading.ns / GuestClock::kReadPriceNs + (reads_clock(thread.call.number) ? 1 : 0);
+    thread.reads_paid_at = std::max(thread.reads_paid_at, now) + kBrakedRead * reads;
+    const Duration wait = thread.reads_paid_at - now - kBrakedRead * kReadsOfBurst;
+    if (wait.ns <= 0) return {};
+    thread.looks.in_vain += static_cast<int>(reads);
+    count_look(thread, /*has_found=*/false, wait);
+    return wait;
   }
 
   // Checks whether the first process has ended, which ends the guest, as in a container. It also
@@ -340,17 +360,17 @@ class GuestProgram final : public sim::Program {
     emit(env_.probe, 0, history::ThreadBusy{.thread = thread_name(thread)});
   }
 
-  void count_look(Thread& thread, bool has_found) {
+  void count_look(Thread& thread, bool has_found, Duration time = milliseconds(1)) {
     const Instant now = env_.clock.now();
     PollCounts& looks = thread.looks;
     if (now - looks.since >= kLooksCounted) {
       if (looks.in_vain >= kVainLooksMin && looks.in_vain >= kVainLooksShare * looks.found) {
         emit(env_.probe, 0, PolledInVain{.times = looks.in_vain});
-        if (looks.turns >= kBusyTurnsMin) report_busy(thread);
+        if (looks.spent >= kLooksCounted / 2) report_busy(thread);
       }
       looks = {.since = now};
     }
-    ++looks.turns;
+    looks.spent = looks.spent + time;
     ++(has_found ? looks.found : looks.in_vain);
   }
 

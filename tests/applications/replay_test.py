@@ -20,6 +20,21 @@ for entry in os.scandir("/tmp/many"):
 os.rmdir("/tmp/many")
 print(names[:8], os.statvfs("/tmp").f_bfree, os.statvfs(folder).f_bfree)
 """
+INODES = """import os
+seen = []
+for _ in range(3):
+    with open("/tmp/log", "w") as file:
+        seen.append(os.fstat(file.fileno()).st_ino)
+    os.rename("/tmp/log", "/tmp/old")
+    os.link("/tmp/old", "/tmp/link")
+    os.unlink("/tmp/link")
+    assert [os.stat("/tmp/old").st_ino] == seen[-1:] == [each.inode() for each in os.scandir("/tmp") if each.name == "old"]
+    os.mkdir("/tmp/folder")
+    seen.append(os.stat("/tmp/folder").st_ino)
+    os.rmdir("/tmp/folder")
+assert len(set(seen)) == 6
+print(seen, os.stat("/tmp").st_dev)
+"""
 
 
 class Replay(Checkout):
@@ -36,11 +51,14 @@ class Replay(Checkout):
                               ("exit 0", "3 .*another run, with no finding")]:
             self.assertRegex(self.replayed("exit 1", after), f"(?s)^{answer}.*app.sh has changed")
 
+    def test_a_file_of_proc_is_an_input(self):
+        self.assertRegex(self.replayed("cat /proc/self/stat", "cat /proc/self/stat"), "(?s)^3 .*/proc/self/stat has changed")
+
     def test_a_variable_is_an_input(self):
         self.assertRegex(self.replayed("echo $HOME", "echo $HOME", env={**os.environ, "HOME": "/elsewhere"}), "(?s)^3 .*another variable has changed")
 
-    def test_directories_and_free_space_do_not_depend_on_the_file_system(self):
-        self.write("lister.py", LISTER)
+    def test_directories_inodes_and_free_space_do_not_depend_on_the_file_system(self):
+        self.write("lister.py", LISTER + INODES)
         in_memory = {**os.environ, "TMPDIR": self.enterContext(tempfile.TemporaryDirectory(dir="/dev/shm"))}
         command = f"{sys.executable} lister.py"
         self.assertRegex(self.replayed(command, command, env=in_memory), "^0 ")

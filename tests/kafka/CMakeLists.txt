@@ -29,6 +29,8 @@ if(FAULTLINE_TESTS)
              COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/real_brokers_test.py" $<TARGET_FILE:faultline> Commands)
     add_test(NAME kafka.episodes COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/episodes_test.py" $<TARGET_FILE:faultline> Quick)
     set_tests_properties(kafka.real_brokers kafka.episodes PROPERTIES LABELS sim)
+    add_test(NAME kafka.fingerprint COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/fingerprint_test.py" $<TARGET_FILE:faultline>)
+    set_tests_properties(kafka.fingerprint PROPERTIES LABELS sim SKIP_RETURN_CODE 77)
     # The turn known-bugs of CI installs the two releases that these tickets need.
     add_test(NAME kafka.known_bugs
              COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/known_bugs_test.py" $<TARGET_FILE:faultline> 18991 19221 19690 19862)

@@ -59,7 +59,35 @@ class Quick(InFolder):
         words = shlex.split(re.search("finding   faultline (run findings/gp3.*)", whole)[1])
         self.assertIn("(Gp3)", self.faultline(1, *words))
         found = json.loads((self.folder / words[1]).read_text(encoding="utf-8"))
-        self.assertLessEqual(max(each["episode"] for each in found["faults"]["timeline"]), 3)
+        self.assertLessEqual(max(each["episode"] for each in found["faults"]["timeline"]), 4)  # the first may only repeat operations
+        self.assertRegex(whole, r"findings  known: [1-9]")
+        ticket = self.folder / words[1].removesuffix(".json")
+        self.assertRegex((ticket / "README.txt").read_text(encoding="utf-8"), r"reproduces  with its seed \d, and with \d of 5 other seeds")
+        self.assertIn("(Gp3)", (ticket / "why.txt").read_text(encoding="utf-8"))
+        self.assertIn("equal bit for bit", self.faultline(1, "replay", ticket / "run.flrun"))
+
+    def test_the_search_finds_nothing_with_the_safe_rules(self):
+        text = self.faultline(0, "check", SEARCH, "--seeds", "21..30", "--set", "rules=faultline", "--set", 'faults.random.releases=["4.0", "4.1"]')
+        self.assertIn("known: 0, new: 0", text)
+
+    def test_a_finding_names_the_paused_thread_and_needs_no_lucky_seed(self):
+        (self.folder / "race.py").write_text(RACE, encoding="utf-8")
+        pauses = {"timeline": [{"episode": 1, "at": "0s", "kind": "thread_pause", "node": "app", "for": "120ms"}]}
+        text = self.faultline(1, "check", "alone.json", "--seeds", "1..8", "--out", "found", "--set", f"faults={json.dumps(pauses)}",
+                              "--exit", "app=0", "--app", f"app={sys.executable} -S race.py none")
+        self.assertRegex(text, "8 seeds, [1-7] not as expected")
+        (ticket,) = self.folder.glob("found/*/README.txt")
+        self.assertIn("5 of 5 other seeds", ticket.read_text(encoding="utf-8"))
+        (fault,) = json.loads(ticket.with_name("scenario.json").read_text(encoding="utf-8"))["faults"]["timeline"]
+        self.assertLessEqual({"thread", "thread_number", "call"}, set(fault))
+        self.assertIn("equal bit for bit", self.faultline(1, "replay", min(self.folder.glob("found/*.flrun")), "--allow-commands"))
+
+    def test_busy_loops_and_floods_are_findings_but_a_burst_is_not(self):
+        spin = f"{sys.executable} -S -c 'import time; time.sleep(2); end = time.time() + %s\nwhile time.time() < end: pass' &"
+        flood = "for i in $(seq 200); do echo \"WARN [main] Sender failed %s\"; done;"
+        for code, start, words in ((1, spin % 3, "no busy loop in"), (0, spin % 0.01, ""), (1, flood % "again", "no flood of lines from Sender"), (0, flood % "$i", "")):
+            broker = f"{start} exec {FAULTLINE}-broker --config /tmp/server.properties"
+            self.assertIn(words, self.faultline(code, "run", "alone.json", "--brokers", broker, "--set", "faults.episodes=1"))
 
     def test_clients_do_not_wait_for_deleted_records_or_topics(self):
         for name in ("queue-storm", "swarm-everything"):
@@ -105,6 +133,14 @@ class Kafka(InFolder):
         text = self.faultline(0, "check", "alone.json", "--brokers", "kafka", "--episodes", "6", "--seeds", "1..1", "--twice")
         self.assertIn("episodes  6 played", text)
         self.assertRegex(text, r"thread_pause +\d+ +[1-9]")
+
+    def test_the_monitor_sees_the_older_offset_and_a_ticket_is_written(self):
+        scenario = pathlib.Path(__file__).resolve().parent / "findings/older-offset.json"
+        text = self.faultline(1, "check", scenario, "--brokers", "kafka", "--seeds", "1..1", "--out", "found", "--repeats", "0")
+        self.assertIn("known: a committed offset moves back", text)
+        (ticket,) = self.folder.glob("found/gp3*/README.txt")
+        for name, words in (("scenario.json", '"kafka-4.4.0"'), ("b2.log", "INFO"), ("b2.properties", "node.id=2"), ("inputs.txt", "libjvm.so"), ("why.txt", "Gp3")):
+            self.assertIn(words, ticket.with_name(name).read_text(encoding="utf-8"))
 
 
 if __name__ == "__main__":

@@ -26,6 +26,9 @@ class Findings(unittest.TestCase):
         self.shows(play("skipped-marker"), "aborted means absent (T1)")
         self.shows(play("skipped-marker", "--set", "clients.bank.abort_every=3"), "only 0 of them were read")
 
+    def test_removed_replica_stays_eligible(self):
+        self.shows(play("removed-eligible"), "20 of 20 acknowledged records", "(I3)")
+
     def test_stale_marker(self):
         app = "shop=build/clients/newest/bin/python tests/applications/programs/confluent_kafka_second_try.py"
         self.shows(play("stale-marker", "--app", app), "a reader sees [b'credit']", "(T2)", "with different content")

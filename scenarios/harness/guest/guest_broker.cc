@@ -109,7 +109,7 @@ class GuestBroker final : public sim::Program, public BrokerView, private Folder
     auto observer = std::make_unique<BrokerObserver>(env, place, [this](int code) { ended(code); });
     observer_ = observer.get();
     options.disk = this;
-    options.brakes_floods = place.scenario.faults.has_episodes();
+    options.brakes_loops = place.scenario.faults.has_episodes();
     options.command.files_end = kBrokerFilesMax;
     options.on_printed = [this](std::string_view text) {
       if (output_.size() > 2 * kOutputKept) output_.erase(0, kOutputKept);

@@ -11,6 +11,7 @@ namespace {
 constexpr std::string_view kExpectedTypes[] = {"java.io.",
                                                "java.net.",
                                                "java.nio.channels.",
+                                               "java.nio.file.",
                                                "java.lang.InterruptedException",
                                                "java.util.concurrent.CancellationException",
                                                "java.util.concurrent.RejectedExecutionException",

@@ -64,8 +64,8 @@ struct Options {
   Duration slow_read{};                  // added to some reads of the clock: see is_slow_read()
   GuestDisk* disk = nullptr;             // must outlive the guest; null: the kernel syncs files
   bool reports_effects = false;          // on files, to the observer
-  bool brakes_floods = false;  // printing becomes slow if the same text is printed again and again
-  std::string calls_file;      // lists each held call, for debugging; empty: none
+  bool brakes_loops = false;  // loops that print one text, or spin on the clock, become very slow
+  std::string calls_file;     // lists each held call, for debugging; empty: none
 };
 
 // A connection of a guest.

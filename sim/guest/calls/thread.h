@@ -41,7 +41,7 @@ struct PollCounts {
   Instant since{};
   int in_vain = 0;
   int found = 0;
-  int turns = 0;  // one can have a thousand reads of the clock
+  Duration spent{};  // on them, with the slowdown
 };
 
 // What a thread has done since it last waited or did any work: see SpinWatch.
@@ -72,6 +72,7 @@ struct Thread {
   int path_questions = 0;      // consecutive calls that only ask about paths
   bool keeps_turn = false;     // its latest call took no time and gave others no turn
   PollCounts looks{};
+  Instant reads_paid_at{};  // see Options::brakes_loops
   Fruitless fruitless{};
   Scheduling scheduling{};
   Alarm alarm;              // wakes the thread when it waits

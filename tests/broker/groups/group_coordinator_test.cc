@@ -265,8 +265,10 @@ TEST_F(GroupCoordinatorTest, offsets_are_returned_only_when_all_of_them_are_comm
     }
     EXPECT_EQ(coordinator_->check_group("g"), Error::kNone);
     EXPECT_EQ(offset(), 7) << "as in Apache Kafka";
+    EXPECT_TRUE(coordinator_->is_unstable("g", kKey));
     log.set_high_watermark(2);
     EXPECT_EQ(offset(), 8);
+    EXPECT_FALSE(coordinator_->is_unstable("g", kKey));
   }
 }
 

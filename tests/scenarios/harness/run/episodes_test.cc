@@ -8,8 +8,10 @@
 
 #include "broker/env/sync.h"
 #include "model/state/event_bus.h"
+#include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/monitor_program.h"
 #include "scenarios/harness/run/simulation.h"
 #include "tests/scenarios/harness/run/parsed.h"
@@ -122,6 +124,100 @@ TEST(Episodes, the_monitor_sees_an_offset_move_back_only_with_the_rules_of_kafka
   EXPECT_EQ(run_scenario(scenario, {}).report.property("Gp3")->violations, 0U);
   scenario.rules = RuleSet::kKafka44;
   EXPECT_GT(run_scenario(scenario, {}).report.property("Gp3")->violations, 0U);
+}
+
+TEST(Episodes, an_operation_waits_for_its_episode_triggers_a_fault_and_must_complete) {
+  const std::string text = R"({"timeline": [{"episode": 1, "at": "30s", "kind": "pause"},
+      {"episode": 2, "at": "0s", "kind": "pause", "after": "operation"}]},
+    "operations": [{"episode": 2, "at": "25s", "do": "create-partitions", "topic": "t", "partitions": 2}])";
+  const RunResult result = run_scenario(parsed(episodes_text(text)), {});
+  EXPECT_EQ(result.report.verdict, check::Verdict::kHeld) << check::report_text(result.report);
+  EXPECT_EQ((result.begin + result.plan.faults[1].waited).to_ms(),
+            result.episodes[1].began_ns / 1'000'000 + 25'000);
+  const RunResult stuck = run_scenario(
+      parsed(episodes_text(
+          text +
+          R"(, "errors": [{"api": "CreatePartitions", "times": 0, "error": "disconnect"}])")),
+      {});
+  EXPECT_EQ(stuck.report.property("Ep1")->findings.at(0).rule, "create-partitions completes");
+}
+
+TEST(Episodes, seeds_draw_each_trait_and_their_plans_give_the_same_run) {
+  const Scenario scenario = parsed(episodes_text(
+      R"({"episodes": 4, "random": {"clusters": true, "workloads": true, "releases": ["4.0", "4.1"]}})"));
+  std::vector<std::string> drawn;
+  for (uint64_t seed = 1; seed <= 80; ++seed) drawn.push_back(to_json(played_by(seed, scenario)));
+  for (const char* word : {"k3",
+                           "b4",
+                           R"("release": "4.1")",
+                           "member1",
+                           "group.instance.id",
+                           "share-consumer",
+                           "processor",
+                           "compacted",
+                           "expiring",
+                           "disk_full",
+                           "fsync_error",
+                           "clock_step",
+                           "reassign-partitions",
+                           "cancel-reassignment",
+                           "remove-controller",
+                           "move-replicas",
+                           "create-partitions",
+                           "delete-topic",
+                           "delete-records",
+                           R"("after": "operation")"}) {
+    const auto count =
+        std::ranges::count_if(drawn, [&](const std::string& each) { return each.contains(word); });
+    EXPECT_TRUE(count > 0 && count < 70) << word << " is in " << count << " seeds";
+  }
+  EXPECT_EQ(run_scenario(parsed(to_json(make_concrete(scenario, 3))), {.seed = 3})
+                .recorder->fingerprint(),
+            run_scenario(scenario, {.seed = 3}).recorder->fingerprint());
+}
+
+TEST(Episodes, a_long_stall_of_real_brokers_is_a_finding_unless_it_has_a_cause) {
+  Scenario scenario = parsed(episodes_text(R"({"episodes": 1})"));
+  scenario.cluster.software = "kafka";
+  const auto violations = [&](check::Cause::Kind kind, Duration length) {
+    check::CheckReport report;
+    report.stalls.push_back({.length_ns = seconds(30).ns,
+                             .clients = {"p"},
+                             .causes = {{.kind = kind, .length_ns = length.ns}}});
+    return EpisodeChecks(scenario).added_to(report).property("Ep3")->violations;
+  };
+  EXPECT_EQ(violations(check::Cause::kUnexplained, seconds(10)), 1U);
+  EXPECT_EQ(violations(check::Cause::kUnexplained, seconds(9)), 0U);
+  EXPECT_EQ(violations(check::Cause::kNoLeader, seconds(30)), 0U);
+}
+
+TEST(Roles, kafka_keeps_a_group_with_a_negative_hash_in_another_partition) {
+  Scenario scenario = parsed(episodes_text("{}"));
+  EXPECT_EQ(place_of_key(scenario)("billing", 50), 39);
+  scenario.cluster.software = "kafka";
+  EXPECT_EQ(place_of_key(scenario)("billing", 50), 9);
+  EXPECT_EQ(place_of_key(scenario)("polygenelubricants", 50), 0);  // Integer.MIN_VALUE
+}
+
+// With a check every minute, writes to Apache Kafka 4.4.0 resume after 54.6 s.
+TEST(NewDisk, the_last_leader_waits_for_the_check_of_preferred_leaders_and_the_loss_is_reported) {
+  Scenario scenario = parsed(
+      R"({"rules": "kafka-4.4", "topics": {"t": {}}, "until": {"time": "62s", "settle": "5s"},
+    "cluster": {"brokers": 1, "controllers": ["k1"], "config": {"leader.imbalance.check.interval.seconds": 60}},
+    "clients": [{"id": "p", "type": "producer", "topic": "t", "rate": "2/s"}],
+    "faults": {"timeline": [{"at": "5s", "kind": "disk_replaced", "restart_after": "15s"}]}})");
+  const auto stall = [&] {
+    const check::CheckReport report = run_scenario(scenario, {}).report;
+    EXPECT_EQ(report.verdict, check::Verdict::kHeld) << check::report_text(report);
+    EXPECT_GT(report.harm().lost, 0U);
+    return report.stalls.at(0);
+  };
+  EXPECT_NEAR(static_cast<double>(stall().length_ns) / 1e9, 54.6, 2);
+  EXPECT_EQ(stall().cause().setting, "leader.imbalance.check.interval.seconds");
+  scenario.cluster.config["auto.leader.rebalance.enable"] = "false";
+  EXPECT_TRUE(stall().is_endless);
+  scenario.rules_on = {"elect_on_new_disk"};
+  EXPECT_LT(stall().length_ns, seconds(30).ns);
 }
 
 TEST(Triggers, a_fault_hits_the_new_leader_and_one_without_its_trigger_waits) {

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Goal: a known bug hides no new one, even if both break the same rule in the same episode.
+#include "analysis/search/known_bugs.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "model/check/checker.h"
+
+namespace faultline::search {
+namespace {
+
+EpisodeFinding half_read(std::string_view sign) {
+  return {"T2: transactions-read-whole", "", 1, {std::string(sign)}};
+}
+
+std::vector<std::string> bugs_in(std::vector<EpisodeFinding> findings, const char* release) {
+  Outcome outcome;
+  outcome.findings = std::move(findings);
+  outcome.releases = {release};
+  std::vector<std::string> bugs;
+  for (const Diagnosis& each : diagnose(*outcome_from_json(to_json(outcome))))
+    bugs.push_back(each.bug);
+  return bugs;
+}
+
+TEST(KnownBugs, one_rule_has_three_known_causes_and_a_new_one) {
+  using ::testing::HasSubstr;
+  EXPECT_THAT(bugs_in({half_read(sign::kSkippedMarker), half_read(sign::kEarlyMarker),
+                       half_read(sign::kEarlyWrite), half_read(sign::kRetriedMarker)},
+                      "4.4.0"),
+              ::testing::ElementsAre(HasSubstr("skipped"), HasSubstr("in one partition"),
+                                     HasSubstr("restarted"), ""));
+}
+
+TEST(KnownBugs, a_bug_is_new_in_a_release_that_should_not_have_it) {
+  const EpisodeFinding unload{"Ep2: no exception", "Failed to unload metadata"};
+  EXPECT_NE(bugs_in({unload}, "4.1.0").at(0), "");
+  EXPECT_EQ(bugs_in({unload}, "4.10.0-SNAPSHOT").at(0), "");
+  EXPECT_EQ(bugs_in({half_read(sign::kSkippedMarker)}, "4.2.0").at(0), "");
+}
+
+TEST(KnownBugs, a_violation_beyond_the_first_ten_still_has_its_episode) {
+  check::Judge judge("T2");
+  for (int64_t second = 1; second <= 30; ++second)
+    judge.violated(
+        {.since_ns = seconds(second).ns, .detected_ns = seconds(99).ns, .rule = "whole"});
+  scenarios::RunResult result;
+  result.report.properties = {judge.result()};
+  result.episodes = {
+      {1, 0, seconds(20)}, {2, seconds(20).ns, seconds(5)}, {3, seconds(25).ns, seconds(9)}};
+  EXPECT_EQ(findings_of(result, Signs()).size(), 3U);
+}
+
+}  // namespace
+}  // namespace faultline::search
