@@ -94,8 +94,11 @@ class Quick(InFolder):
             self.faultline(0, "run", str(pathlib.Path(SEARCH).parents[1] / f"{name}.json"), "--set", "faults.episodes=2")
 
     def test_late_markers_and_coordinators_break_no_promise(self):
-        for name in ("marker-to-dead-broker", "late-coordinator"):
-            self.faultline(0, "run", str(pathlib.Path(__file__).resolve().parent / f"episodes/{name}.json"))
+        folder = pathlib.Path(__file__).resolve().parent / "episodes"
+        self.faultline(0, "run", folder / "late-coordinator.json")
+        # In this run, the monitor also gets Kafka's older offset after an election.
+        self.assertRegex(self.faultline(1, "check", folder / "marker-to-dead-broker.json", "--seeds", "13..13"),
+                         r"known: 1, new: 0\s+1x known: a committed offset moves back")
 
     def test_a_fenced_producer_restarts_unless_it_has_a_rival(self):
         shop = {**ALONE["clients"][0], "config": {"transactional.id": "till"}}
