@@ -77,13 +77,14 @@ void report_transaction(Probe& probe, const TopicPartition& id, const SegmentBat
                                                                       : "commit marker");
   if (id.topic != metadata::kTransactionsTopicName) return;
   // Records that only a newer Kafka knows are skipped.
-  (void)wire::fold_records(each.stored, [&](const wire::StateRecord& record) -> Result<void> {
-    const auto entry = transactions::parse_record(record.key.value_or(Slice{}), record.value);
-    if (entry && *entry && (*entry)->transaction)
-      report(record.offset, (*entry)->transaction->producer,
-             to_string((*entry)->transaction->phase));
-    return {};
-  });
+  [[maybe_unused]] const Result<void> read =
+      wire::fold_records(each.stored, [&](const wire::StateRecord& record) -> Result<void> {
+        const auto entry = transactions::parse_record(record.key.value_or(Slice{}), record.value);
+        if (entry && *entry && (*entry)->transaction)
+          report(record.offset, (*entry)->transaction->producer,
+                 to_string((*entry)->transaction->phase));
+        return {};
+      });
 }
 
 }  // namespace
