@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The vocabulary of every CMakeLists.txt below the root:
-#   faultline_library(NAME [CATCHES] [POSIX] [SRCS ..] [APART ..] [HDRS ..] [DEPS ..] [PUBLIC_LIBS ..] [PRIVATE_LIBS ..]
-#                     [NATIVE_SRCS ..] [NATIVE_DEPS ..])
+#   faultline_library(NAME [CATCHES] [POSIX] [COLD] [SRCS ..] [APART ..] [COLD_APART ..] [HDRS ..] [DEPS ..] [PUBLIC_LIBS ..]
+#                     [PRIVATE_LIBS ..] [NATIVE_SRCS ..] [NATIVE_DEPS ..])
 #   faultline_executable(NAME SRCS .. [HDRS ..] [DEPS ..] [PRIVATE_LIBS ..])
 #   faultline_test(NAME SRCS .. [APART ..] [DEPS ..] [LABELS unit|property|golden|sim ..] [PRIVATE_LIBS ..])
 #   faultline_bench(NAME SRCS .. [DEPS ..] [PRIVATE_LIBS ..])
@@ -49,14 +49,18 @@ endfunction()
 # Defines `name` as a static library, or as an INTERFACE library if it has only headers. Exceptions
 # are disabled, except in a library that CATCHES those of a third party. Sources that stand APART
 # are compiled separately. WebAssembly leaves out what is NATIVE, and gives a library that uses POSIX the
-# substitutes in analysis/cli/wasi.
+# substitutes in analysis/cli/wasi. It optimizes COLD libraries and COLD_APART sources for size: they take
+# little of a run's time, and much of the page.
 function(faultline_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "" "SRCS;APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "" "SRCS;APART;COLD_APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS")
   faultline_no_leftovers(${name} ${arg_UNPARSED_ARGUMENTS})
   if(NOT FAULTLINE_WASM)
     list(APPEND arg_SRCS ${arg_NATIVE_SRCS})
     list(APPEND arg_DEPS ${arg_NATIVE_DEPS})
+  elseif(arg_COLD_APART)
+    set_source_files_properties(${arg_COLD_APART} PROPERTIES COMPILE_OPTIONS -Oz SKIP_PRECOMPILE_HEADERS ON)
   endif()
+  list(APPEND arg_APART ${arg_COLD_APART})
   if(arg_SRCS OR arg_APART)
     set(scope PUBLIC)
     set(units ${arg_APART})
@@ -65,7 +69,7 @@ function(faultline_library name)
     target_link_libraries(${name} PRIVATE ${arg_PRIVATE_LIBS})
     if(arg_POSIX AND FAULTLINE_WASM)
       faultline_substitute_posix(${name})
-    elseif(arg_COLD AND FAULTLINE_WASM)  # it takes little of the time, so the size of the page matters more than its speed
+    elseif(arg_COLD AND FAULTLINE_WASM)
       target_compile_options(${name} PRIVATE -fno-exceptions -Oz)
     elseif(NOT arg_CATCHES OR FAULTLINE_WASM)  # the few that do would need their own precompiled headers
       target_compile_options(${name} PRIVATE -fno-exceptions)

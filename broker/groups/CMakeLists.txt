@@ -5,7 +5,7 @@ else()
   set(patterns core/consumer/no_patterns.cc)
 endif()
 faultline_library(
-  faultline_groups_core
+  faultline_groups_core COLD
   SRCS core/group_core.cc core/group_state.cc core/stepper_join.cc core/stepper_leave.cc
        core/stepper_rebalance.cc
        core/stepper_sync.cc core/subscriptions.cc core/consumer/assignor.cc core/consumer/assignor_mixed.cc
@@ -20,7 +20,7 @@ faultline_library(
   DEPS faultline_base faultline_wire
   PRIVATE_LIBS ${patterns_library})
 faultline_library(
-  faultline_groups
+  faultline_groups COLD
   SRCS consumer_requests.cc coordinator_records.cc coordinator_shard.cc group_coordinator.cc group_place.cc group_requests.cc
        offset_expiry.cc old_places.cc share_requests.cc transactional_offsets.cc
   HDRS coordinator_records.h coordinator_rules.h coordinator_shard.h group_coordinator.h group_facts.h group_place.h

@@ -8,7 +8,7 @@ faultline_library(
   DEPS faultline_base)
 
 faultline_library(
-  faultline_metadata
+  faultline_metadata COLD
   SRCS apply.cc client_quotas.cc decide.cc decide_alter_configs.cc decide_create_partitions.cc decide_create_topics.cc
        min_isr.cc placement.cc records.cc refused_configs.cc security_records.cc snapshot.cc snapshot_store.cc
        topic_name.cc decide_acls.cc decide_scram.cc

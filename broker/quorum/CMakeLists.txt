@@ -4,7 +4,7 @@ faultline_library(
   HDRS core/quorum_core.h core/quorum_messages.h core/quorum_rules.h core/quorum_stepper.h
   DEPS faultline_base faultline_epochs faultline_wire)
 faultline_library(
-  faultline_quorum
+  faultline_quorum COLD
   SRCS follower_notes.cc metadata_fold.cc metadata_quorum.cc quorum_peers.cc quorum_requests.cc quorum_snapshots.cc
        quorum_state_file.cc quorum_voters.cc voters.cc
   HDRS connections.h controller_channel.h controller_port.h follower_notes.h metadata_fold.h metadata_quorum.h

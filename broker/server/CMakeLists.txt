@@ -31,7 +31,7 @@ faultline_library(
        metrics/cluster_metrics.cc metrics/end_offsets.cc metrics/node_metrics.cc metrics/prometheus_text.cc
        metrics/request_times.cc
   # Each contains the code that decodes and encodes every request, which takes as long as all others.
-  APART api_registry.cc controller_apis.cc scripted_parts.cc scripted_replies.cc
+  COLD_APART api_registry.cc controller_apis.cc scripted_parts.cc scripted_replies.cc
   HDRS acceptor.h api_limits.h api_registry.h broker.h broker_peers.h coordinators.h transaction_host.h
        handlers/transactional_writes.h broker_config.h broker_context.h client_quotas.h cluster_facts.h cluster_node.h
        connection.h decode_reply.h decode_request.h login.h controller.h controller_apis.h directory_reports.h effective_configs.h fetch_sessions.h
