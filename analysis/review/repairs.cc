@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -283,23 +284,32 @@ class Candidates {
 std::vector<Repair> repairs_to_start(const Deployment& deployment, const Sample& sample) {
   std::vector<Repair> repairs;
   const int brokers = sample.count(&Node::is_broker);
-  const auto add = [&](const char* setting, const Value& value,
+  const auto add = [&](const char* setting, const std::vector<Value>& values,
                        std::function<void(Sample&)> apply) {
-    if (std::stoi(value.text) <= brokers) return;
-    repairs.push_back({"too-few-brokers",
-                       setting,
-                       {value, deployment.brokers},
-                       set_to(value, brokers),
-                       std::move(apply)});
-    add_edits(deployment, {value}, std::to_string(brokers), repairs.back());
+    if (std::stoi(values[0].text) <= brokers) return;
+    repairs.push_back(
+        {"too-few-brokers", setting, values, set_to(values[0], brokers), std::move(apply)});
+    repairs.back().causes.push_back(deployment.brokers);
+    add_edits(deployment, values, std::to_string(brokers), repairs.back());
   };
   for (const char* name : {kOffsetCopies, kStateCopies})
-    add(name, sample.settings.at(name),
+    add(name, {sample.settings.at(name)},
         [=](Sample& changed) { changed.settings[name].text = std::to_string(brokers); });
-  for (size_t i = 0; i < sample.kinds.size(); ++i)
-    add("replication.factor", sample.kinds[i].topics.begin()->second,
+  for (size_t i = 0; i < sample.kinds.size(); ++i) {
+    const auto values = std::views::values(sample.kinds[i].topics);
+    add("replication.factor", {values.begin(), values.end()},
         [=](Sample& changed) { changed.kinds[i].replicas = brokers; });
+  }
   return repairs;
+}
+
+void quote_as_written(const Repair& to_start, int brokers, Repair& later) {
+  for (const Value& written : std::span(to_start.causes).first(to_start.causes.size() - 1))
+    for (Value& cause : later.causes)
+      if (cause.key == written.key && cause.place() == written.place()) {
+        cause = written;
+        later.replicas_that_fit = brokers;
+      }
 }
 
 std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& sample,

@@ -21,10 +21,13 @@ struct Repair {
   std::string text{};           // "provisioning.replicationFactor: 3"
   std::function<void(Sample&)> apply{};
   std::vector<Edit> edits{};  // empty if new values alone do not make the repair
+  int replicas_that_fit = 0;  // if a cause asks for more, and the failure was played with these
 };
 
 // For a cluster that does not work even without a failure.
 std::vector<Repair> repairs_to_start(const Deployment& deployment, const Sample& sample);
+// Gives the causes of a later repair the values of the files, where a repair to start changed them.
+void quote_as_written(const Repair& to_start, int brokers, Repair& later);
 // `harmed` has the settings that stalls have named, by subject. Where two repairs prevent the same
 // damage, the later one is preferred.
 std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& sample,

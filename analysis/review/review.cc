@@ -29,7 +29,8 @@ class Inquest {
 
   void run() {
     explain(play({Failure{}}), repairs_to_start(review_.deployment, sample_));
-    if (!review_.findings.empty())
+    const size_t to_start = review_.findings.size();
+    if (to_start > 0)
       review_.deployment.assumed.emplace_back(
           "failures strike after the repairs without which nothing works");
     const std::vector<Failure> failures = failures_of(sample_);
@@ -52,6 +53,9 @@ class Inquest {
             std::ssize(finding.harms))
           finding.level = Finding::kWarning;
     warn(remaining(later, {}));
+    for (const Finding& first : std::span(review_.findings).first(to_start))
+      for (Finding& finding : std::span(review_.findings).subspan(to_start))
+        quote_as_written(first.repair, review_.sample.count(&Node::is_broker), finding.repair);
   }
 
  private:

@@ -38,6 +38,8 @@ std::string causes_text(const Repair& repair) {
     if (seen.insert(claim + each.place()).second) places[claim].push_back(each.place());
   }
   for (std::string& claim : claims) claim += " (" + check::list_text(places[claim]) + ")";
+  if (repair.replicas_that_fit > 0)
+    claims.back() += fmt::format("; only {} replicas fit on the brokers", repair.replicas_that_fit);
   return fmt::format(
       "{}{}", fmt::join(claims, ", and "),
       repair.id == "storage" ? ", so the node's records and metadata end with its container" : "");

@@ -85,6 +85,21 @@ class Review(unittest.TestCase):
         self.assertEqual((code, [each["id"] for each in result["findings"]]), (1, ["too-few-brokers", "one-broker", "storage"]))
         self.assertNotIn("hunter2", str(result))
 
+    def test_too_few_brokers_are_repaired_for_each_topic_and_files_are_quoted_as_written(self):
+        config = {"min.insync.replicas": 2, "offsets.topic.replication.factor": 3}
+        specs = [("KafkaNodePool", "pool", {"replicas": 2, "roles": ["broker", "controller"], "storage": {"type": "persistent-claim"}}),
+                 ("Kafka", "uni", {"kafka": {"config": config}}), ("KafkaTopic", "a", {"replicas": 3}), ("KafkaTopic", "b", {"replicas": 3})]
+        text = "\n---\n".join(f"apiVersion: kafka.strimzi.io/v1\nkind: {kind}\nmetadata: {{name: {name}, labels: {{strimzi.io/cluster: uni}}}}\nspec: {json.dumps(spec)}"
+                              for kind, name, spec in specs)
+        with tempfile.TemporaryDirectory() as scratch:
+            folder = pathlib.Path(scratch)
+            (folder / "kafka.yaml").write_text(text + "\n", encoding="utf-8")
+            faultline("review", ".", "--patch", "repairs.patch", "--markdown", "review.md", cwd=folder)
+            patch, words = ((folder / name).read_text(encoding="utf-8") for name in ("repairs.patch", "review.md"))
+        self.assertEqual(patch.count('+spec: {"replicas": 2}'), 2, patch)
+        self.assertNotIn("offsets.topic.replication.factor is 2", words)
+        self.assertEqual(words.count("only 2 replicas fit on the brokers"), 2, words)
+
     def test_a_pasted_layout_is_reviewed(self):
         text = "".join(f"Topic: {name} Partition: 0 Leader: 1 Replicas: {ids} Isr: {ids}\n" for name, ids in (("a", "1,2,3"), ("b", "1")))
         self.assertEqual([each["topics"] for each in faultline("review", "-", input=text)[1]["findings"]], [["b"]])
