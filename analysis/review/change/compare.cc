@@ -70,7 +70,7 @@ bool was_as_risky(const Review& before, const Review& after, const std::string& 
   };
   const TopicKind was = kind_in(before.sample);
   const TopicKind is = kind_in(after.sample);
-  return std::min(was.replicas, 3) <= is.replicas &&
+  return std::min({was.replicas, before.sample.count(&Node::is_broker), 3}) <= is.replicas &&
          before.sample.setting_of(was, setting).text == after.sample.setting_of(is, setting).text;
 }
 

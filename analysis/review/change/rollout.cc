@@ -184,7 +184,9 @@ class Rollout {
     std::map<std::string, const Topic*> successors;
     for (const Topic& topic : new_.topics) successors[topic.name] = &topic;
     running.topics.clear();
+    std::vector<std::string> rejected;
     for (const Topic& old : old_.topics) {
+      if (std::stoi(old.replicas.text) > brokers) rejected.push_back(old.name);
       const bool stays = successors.contains(old.name);
       Topic& topic = running.topics.emplace_back(stays ? *successors[old.name] : old);
       topic.placement = old.placement;
@@ -201,6 +203,11 @@ class Rollout {
           std::stoi(is.text) >= std::stoi(topic.replicas.text))
         raised_.add(old.name, is);
     }
+    if (!rejected.empty())
+      running.assumed.push_back(
+          fmt::format("a replica on each broker for {}, although the base asks for more and Kafka "
+                      "rejects that",
+                      check::list_text(rejected)));
   }
 
   void keep_undeclared() {

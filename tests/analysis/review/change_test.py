@@ -119,6 +119,12 @@ class Base(Case):
         self.assertEqual(self.change(cluster() + topic("a", 2), cluster() + topic("a", 1)), (1, ["replicas error"]))
         self.assertEqual(self.change(cluster(1, least=1), cluster(least=1)), (0, ["kept-replicas note"]))
 
+    def test_the_repair_of_too_many_replicas_is_no_new_weakness(self):
+        two = cluster(2, least=1)
+        self.assertEqual(self.change(two + topic("a", 3), two + topic("a", 2)), (0, []))
+        self.change(two + topic("a", 3) + topic("b", 1), two + topic("a", 3) + topic("b", 2))
+        self.assertIn("a replica on each broker for a, although", str(self.result["assumed"]))
+
     def test_an_inherited_risk_is_not_new(self):
         risky = cluster(least=1, more="unclean.leader.election.enable: true")
         self.assertEqual(self.change(risky + topic("a", 1), risky + topic("a", 3) + topic("b", 3)), (0, ["kept-replicas note"]))
