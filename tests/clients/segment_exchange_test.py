@@ -13,6 +13,7 @@ import pathlib
 import shutil
 import sys
 import unittest
+from time import monotonic
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "kafka"))
 from apache_kafka import ApacheKafka, reason_to_skip  # noqa: E402
@@ -50,6 +51,10 @@ def write(case, address, topic, records, **options):
         producer.commit_transaction(30)
     case.assertEqual(producer.flush(60), 0)
     case.assertEqual([each for each in done if not isinstance(each, int)], [])
+    # Kafka acknowledges a commit before it writes the marker. Files without the marker hold an open transaction.
+    deadline = monotonic() + 60
+    while transactional and not read(case, address, topic, done[-1]):
+        case.assertLess(monotonic(), deadline, "the committed records did not become visible")
     return [(offset, tuple(each)) for offset, each in zip(done, records)]
 
 
