@@ -26,10 +26,6 @@ runs:
         bin=$RUNNER_TEMP/faultline/bin
         python3 -m venv "${bin%/bin}"
         "$bin/pip" install --quiet docs/faultline_sim-*.whl
-        if [[ $("$bin/faultline" review --help) != *--base* ]]; then  # the released wheel is older than this action
-          ./dev setup
-          "$bin/pip" install --quiet --force-reinstall .
-        fi
         echo "$bin" >>"$GITHUB_PATH"
     - name: Review
       id: review
