@@ -84,7 +84,8 @@ class Replay(Checkout):
 
     def test_both_versions_of_the_file_open(self):
         self.replayed("exit 0", "exit 0")
-        for version, path in enumerate([pathlib.Path(__file__).resolve().parent / "version1.flrun", self.top / "a.flrun"], 1):
+        here = pathlib.Path(__file__).resolve().parent
+        for version, path in [(1, here / "version1.flrun"), (2, here / "version2.flrun"), (2, self.top / "a.flrun")]:
             self.assertEqual(version, path.read_bytes()[11])
             self.assertIn("libc.so", self.faultline("events", path, "--kind", "app.file_read").stdout)
 
