@@ -89,6 +89,7 @@ Result<> add_pool(Sources& sources, const Tree& spec, Node node, Deployment& dep
   Value replicas = spec["replicas"].value();
   TRY_ASSIGN(const int count, sources.count(replicas));
   node.copies = replicas;
+  if (count == 0) return {};
   if (node.is_broker) deployment.brokers = replicas;
   if (node.votes) deployment.voters = replicas;
   add_nodes(deployment, node, count);

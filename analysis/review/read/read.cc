@@ -190,14 +190,15 @@ Result<Deployment> finish(Sources& sources, Deployment deployment) {
   std::erase_if(deployment.nodes, [](const Node& node) { return !node.is_broker && !node.votes; });
   if (std::ranges::none_of(deployment.nodes, &Node::is_broker))
     return mistake({.file = deployment.file}, "this cluster has no broker");
-  const auto count = [&](const char* key, bool Node::* role) {
-    return Value{key, std::to_string(std::ranges::count_if(deployment.nodes, role)),
-                 deployment.file};
+  const auto count = [&](Value& value, const char* key, bool Node::* role) {
+    const std::string all = std::to_string(std::ranges::count_if(deployment.nodes, role));
+    if (value.key.empty())
+      value = {key, all, deployment.file};
+    else if (value.text != all && matches(value.text, R"(\A\d+\z)"))  // one of several pools
+      value = {key, all, value.file, value.line};
   };
-  if (deployment.brokers.key.empty())
-    deployment.brokers = count("the number of brokers", &Node::is_broker);
-  if (deployment.voters.key.empty())
-    deployment.voters = count("the number of controllers", &Node::votes);
+  count(deployment.brokers, "the number of brokers", &Node::is_broker);
+  count(deployment.voters, "the number of controllers", &Node::votes);
   if (std::ranges::none_of(deployment.nodes, &Node::votes)) {
     deployment.nodes.push_back(
         {.name = "controller", .is_broker = false, .votes = true, .can_fail = false});
