@@ -71,6 +71,7 @@ struct Review {
   std::vector<std::string> unread{};  // files that may belong to it
   bool has_base = false;
   bool is_rollout = false;              // its sample is the running cluster of the base
+  std::set<std::string> rejected{};     // topics and services that cannot exist in that cluster
   std::vector<Finding> known{};         // those that the base has, too
   std::vector<std::string> repaired{};  // the weaknesses that only the base has
 };

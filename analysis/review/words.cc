@@ -258,7 +258,7 @@ std::vector<std::string> survivors_of(const Review& review) {
     std::vector<std::string> survived;
     for (const Trial& trial : std::span(review.trials).subspan(review.is_rollout ? 0 : 1))
       if (!ids.contains(trial.failure.id())) add_once(survived, std::string(trial.failure.id()));
-    if (!survived.empty()) names[survived].push_back(name);
+    if (!survived.empty() && !review.rejected.contains(name)) names[survived].push_back(name);
   }
   std::vector<std::string> lines;
   lines.reserve(names.size());

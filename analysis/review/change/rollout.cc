@@ -177,16 +177,20 @@ class Rollout {
       if (std::stoi(replicas.text) > std::stoi(old.text)) kept_.add(name, replicas);
       replicas.text = std::to_string(std::min<ptrdiff_t>(brokers, std::stoi(old.text)));
     };
-    for (const auto& [topic, name] :
-         {std::pair("__consumer_offsets", "offsets.topic.replication.factor"),
-          {"__transaction_state", "transaction.state.log.replication.factor"}})
+    std::set<std::string>& rejected = review_.rejected;
+    for (const auto& [subject, topic, name] :
+         {std::tuple(kGroups, "__consumer_offsets", "offsets.topic.replication.factor"),
+          {kTransactions, "__transaction_state", "transaction.state.log.replication.factor"}}) {
       keep(topic, old_.settings.at(name), running.settings[name]);
+      if (std::stoi(old_.settings.at(name).text) > brokers &&
+          (subject == kGroups || sample_of(new_).has_transactions()))
+        rejected.insert(before_.name_of(subject));
+    }
     std::map<std::string, const Topic*> successors;
     for (const Topic& topic : new_.topics) successors[topic.name] = &topic;
     running.topics.clear();
-    std::vector<std::string> rejected;
     for (const Topic& old : old_.topics) {
-      if (std::stoi(old.replicas.text) > brokers) rejected.push_back(old.name);
+      if (std::stoi(old.replicas.text) > brokers) rejected.insert(old.name);
       const bool stays = successors.contains(old.name);
       Topic& topic = running.topics.emplace_back(stays ? *successors[old.name] : old);
       topic.placement = old.placement;
@@ -204,10 +208,10 @@ class Rollout {
         raised_.add(old.name, is);
     }
     if (!rejected.empty())
-      running.assumed.push_back(
-          fmt::format("a replica on each broker for {}, although the base asks for more and Kafka "
-                      "rejects that",
-                      check::list_text(rejected)));
+      running.untested.push_back(
+          fmt::format("what happens to {}: the base asks for more replicas than Kafka accepts, so "
+                      "each broker got one",
+                      check::list_text({rejected.begin(), rejected.end()})));
   }
 
   void keep_undeclared() {

@@ -122,8 +122,17 @@ class Base(Case):
     def test_the_repair_of_too_many_replicas_is_no_new_weakness(self):
         two = cluster(2, least=1)
         self.assertEqual(self.change(two + topic("a", 3), two + topic("a", 2)), (0, []))
-        self.change(two + topic("a", 3) + topic("b", 1), two + topic("a", 3) + topic("b", 2))
-        self.assertIn("a replica on each broker for a, although", str(self.result["assumed"]))
+
+    def test_what_does_not_work_in_the_base_does_not_survive_the_rollout(self):
+        four = cluster(4).replace("offsets.topic.replication.factor: 3", "offsets.topic.replication.factor: 5") + topic("a", 5) + topic("c", 4)
+        self.change(four + topic("b", 1), four + topic("b", 2))
+        self.assertEqual([each.split(": ")[1] for each in self.result["survives"] if "rollout" in each], ["c"])
+        self.assertIn("what happens to a and consumer groups: the base asks for more replicas", str(self.result["untested"]))
+
+    def test_one_of_several_pools_is_not_quoted_as_the_number_of_brokers(self):
+        for brokers, cause in ((2, ("spec.replicas", "2")), (4, ("the number of brokers", "4"))):
+            self.write({"k.yaml": cluster(brokers, least=1) + topic("a", 5)})
+            self.assertIn("and {} is {} (k.yaml:".format(*cause), self.call(FAULTLINE, "review", "--jobs=1", "k.yaml").stdout)
 
     def test_an_inherited_risk_is_not_new(self):
         risky = cluster(least=1, more="unclean.leader.election.enable: true")
