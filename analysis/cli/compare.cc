@@ -142,6 +142,16 @@ std::string condition_text(const std::vector<std::string>& own) {
   return text;
 }
 
+// The condition of the first side. It omits the settings that both sides share.
+std::string first_condition_text(const CompareOptions& options) {
+  const auto key = [](const std::string& set) { return set.substr(0, set.find('=')); };
+  std::vector<std::string> own;
+  for (const std::string& set : options.sets)
+    if (std::ranges::count(options.versus, key(set), key) > 0) own.push_back(set);
+  if (!own.empty() || options.sets.empty()) return condition_text(own);
+  return condition_text(options.versus).replace(0, 4, "without");
+}
+
 // A drill takes long, so it has few seeds. Only a large difference makes the headline.
 bool is_other_cost(const search::ComparedLine& line) {
   if (line.left.client != search::kFailoverFigures) return false;
@@ -249,7 +259,7 @@ Exit compare(const CompareOptions& options, const Console& console) {
                     scenarios::json_quoted(sides[1].name), comparison_json(lines),
                     rules_name(sides[0].scenario.rules), rules_name(sides[1].scenario.rules)));
   } else {
-    std::string left = condition_text(options.sets);
+    std::string left = first_condition_text(options);
     std::string right = condition_text(options.versus);
     if (!options.other.empty() || left == right) {  // two files, or the same setting of two clients
       left = "with " + sides[0].name;

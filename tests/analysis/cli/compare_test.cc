@@ -21,5 +21,20 @@ TEST(Compared, begins_with_what_differs) {
   EXPECT_TRUE(equal.out.starts_with("No difference")) << equal.out;
 }
 
+TEST(Compared, does_not_ascribe_a_shared_setting_to_one_side) {
+  const Scratch scratch;
+  const std::string file = scratch.write("paused.json", kPaused);
+  const auto headline = [&](const char* set, const char* versus) {
+    const Captured compared =
+        faultline({"compare", file, "--seeds", "1..3", "--set", "topics.t.config.flush.ms=100000",
+                   "--set", set, "--versus", versus});
+    return compared.out.substr(0, compared.out.find('\n'));
+  };
+  EXPECT_EQ(headline("clients.meters.acks=all", "clients.meters.acks=1"),
+            "With acks=1, 3 of 3 runs lose records; with acks=all, none.");
+  EXPECT_EQ(headline("name=other", "clients.meters.acks=all"),
+            "Without acks=all, 3 of 3 runs lose records; with acks=all, none.");
+}
+
 }  // namespace
 }  // namespace faultline::cli
