@@ -37,7 +37,7 @@ runs:
         out=$(mktemp -d "$RUNNER_TEMP/review.XXXXXX")
         options=(--sarif "$out/review.sarif" --markdown "$out/review.md" --patch "$out/review.patch")
         if [[ $BASE == *[!0]* ]]; then  # the first push of a branch has only zeros
-          if ! git rev-parse --quiet --verify --end-of-options "$BASE^{commit}"; then
+          if ! git rev-parse --quiet --verify --end-of-options "$BASE^{commit}" >/dev/null; then
             git fetch --quiet --depth=1 --end-of-options origin "${BASE#origin/}" && BASE=$(git rev-parse FETCH_HEAD)
           fi
           options+=("--base=$BASE")

@@ -350,7 +350,7 @@ std::string junit_of(const Reviews& reviews) {
 }
 
 std::string markdown_of(const Reviews& reviews) {
-  std::string text = fmt::format("# faultline review: {}\n", reviews.verdict());
+  std::string text = fmt::format("# faultline review: {}\n", reviews.title());
   const auto add = [&](const std::string& heading, const Lines& lines) {
     text += fmt::format("\n{}\n\n", heading);
     for (const auto& [label, line] : lines)

@@ -56,7 +56,7 @@ std::string cell_html(const Trial& trial, Subject subject, size_t chart) {
 
 std::string page_of(const Reviews& reviews) {
   std::string html =
-      fmt::format("{}<title>faultline review: {}</title>", kPageHead, reviews.verdict());
+      fmt::format("{}<title>faultline review: {}</title>", kPageHead, reviews.title());
   // A pattern in a hidden chart would not be drawn, and the first one with this id counts.
   html +=
       R"svg(<svg width="0" height="0"><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">

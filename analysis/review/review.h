@@ -90,6 +90,10 @@ struct Reviews {
   std::string_view verdict() const {
     return is_weak() ? "weak" : errors.empty() ? "sound" : "unreadable";
   }
+  // For headings. With a base, a cluster that passes may be weak, or may not have been simulated.
+  std::string_view title() const {
+    return !base.empty() && verdict() == "sound" ? "no new weakness" : verdict();
+  }
 
   std::vector<Review> clusters{};
   ServiceReview service{};  // without rows if there is none

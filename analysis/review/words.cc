@@ -177,8 +177,10 @@ Lines headline_of(const Review& review) {
 Lines change_of(const Reviews& reviews) {
   Lines lines;
   if (!reviews.unchanged.empty())
-    lines.emplace_back("UNCHANGED", fmt::format("since {}, and not simulated: {}", reviews.base,
-                                                check::list_text(reviews.unchanged)));
+    lines.emplace_back(
+        "UNCHANGED",
+        fmt::format("since {} in the settings that the review uses, and not simulated: {}",
+                    reviews.base, check::list_text(reviews.unchanged)));
   if (!reviews.removed.empty())
     lines.emplace_back("REMOVED", "from what was read: " + check::list_text(reviews.removed));
   if (!reviews.base_errors.empty())

@@ -95,8 +95,10 @@ class Base(Case):
         self.commit({"dev/k.yaml": cluster(1), "prod/k.yaml": cluster()})
         self.write({"dev/k.yaml": "# a comment\n" + cluster(1)})
         self.git("mv dev test")
-        self.assertEqual(self.review(". --base HEAD"), (0, []))
+        self.assertEqual(self.review(". --base HEAD --markdown m --page p"), (0, []))
         self.assertEqual((self.result["unchanged"], self.result["read"]), (["prod/k.yaml", "test/k.yaml"], []))
+        for name in "mp":
+            self.assertIn("faultline review: no new weakness", (self.folder / name).read_text())
         self.write({"prod/k.yaml": cluster(1), "test/t.yaml": topic("a", 1)})
         files = self.snapshot()
         self.assertEqual(self.review(". --base HEAD"), (1, ["one-broker error", "removed-brokers error"]))
