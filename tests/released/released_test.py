@@ -8,6 +8,7 @@ Usage: released_test.py FAULTLINE FAULTLINE_BROKER
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tarfile
@@ -57,12 +58,37 @@ class Released(unittest.TestCase):
 
     def test_scenarios_and_plans_run_to_the_verdict_that_they_expect(self) -> None:
         for release in RELEASES:
-            scenarios = [release / "scenario.json", *sorted((release / "scenarios").iterdir())]
+            scenarios = [release / "scenario.json", *sorted(release.glob("scenarios/*"))]
             self.tool("lint", *scenarios)
             for scenario in scenarios:
                 if not self.is_shipped_today(scenario):
                     self.tool("check", scenario, "--seeds", "7..7", "--jobs", 1)
             self.tool("run", release / "scenario.json", "--plan", release / "plan.json")
+
+    def test_templates_keep_their_exit_codes(self) -> None:
+        listings = sorted(FOLDER.glob("*/exit-codes.txt"))
+        self.assertTrue(listings)
+        for listing in listings:
+            for name, code in map(str.split, listing.read_text(encoding="utf-8").splitlines()):
+                template = listing.parent / "templates" / name
+                with self.subTest(template), tempfile.TemporaryDirectory() as folder:
+                    self.tool("init", f"{folder}/{name}", "--template", template.stem)
+                    is_unchanged = self.tool("lint", "--canonical", template) == self.tool("lint", "--canonical", f"{folder}/{name}")
+                    # cli.traffic.Templates runs each of today's templates that is listed with a question, and expects 0.
+                    if not (is_unchanged and code == "0" and re.search(rf"(?m)^{template.stem} .*\?$", self.tool("init", "--list"))):
+                        self.tool("run", template, code=int(code))
+
+    def test_planned_layouts_are_read(self) -> None:
+        plans = sorted(FOLDER.glob("*/layout-plan.json"))
+        self.assertTrue(plans)
+        for plan in plans:
+            partitions = json.loads(plan.read_text(encoding="utf-8"))["partitions"]
+            self.assertIn(f"{len(partitions)} partitions", self.tool("layout", "score", plan))
+            self.tool("layout", "compare", plan, plan)
+            with tempfile.TemporaryDirectory() as folder:
+                self.tool("layout", "propose", plan, "--remove", 1, "-o", f"{folder}/plan")
+                after = json.loads(pathlib.Path(folder, "plan/after.json").read_text(encoding="utf-8"))["partitions"]
+            self.assertEqual(len(partitions), sum(1 not in each["replicas"] for each in after))
 
     def test_results_are_merged(self) -> None:
         for release in RELEASES:
