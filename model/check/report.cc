@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Verdicts as words, text and JSON.
+#include "model/check/report.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "broker/base/notation_print.h"
-#include "model/check/suite.h"
 #include "sim/trace/print.h"
 
 namespace faultline::check {

@@ -2,7 +2,7 @@
 // The counts of a scale model as estimates of the real ones. Offsets stay those of the model.
 #include <functional>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::check {
 

@@ -9,12 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "model/check/account.h"
 #include "model/check/election_checks.h"
 #include "model/check/group_checks.h"
 #include "model/check/partition_events.h"
-#include "model/harm/failover.h"
-#include "model/harm/timeline.h"
+#include "model/check/report.h"
 #include "model/stalls/setup.h"
 #include "model/state/client_events.h"
 #include "model/state/disturbance.h"
@@ -26,60 +24,6 @@
 #include "sim/trace/recorder.h"
 
 namespace faultline::check {
-
-struct CheckReport {
-  Verdict verdict = Verdict::kUnknown;  // only decide() sets this and `why_unknown`
-  std::string why_unknown;
-  std::vector<std::string> doubts;  // what keeps the run from proving anything; the gravest first
-  std::string untested;  // why a complete run has tested no promise of the brokers; or empty
-  std::string rules;     // the key `rules` of the scenario; empty if there is no scenario
-  std::vector<PropertyResult> properties;
-  Account account;            // of the clients that the options name
-  std::vector<Stall> stalls;  // the longest first
-  Timeline timeline;
-  Load load;
-  std::optional<Failover> failover;
-  std::set<std::string> warnings;  // what the run has left out
-  int64_t lag_max_ns = 0;          // from the ack of a record to its read
-  int64_t settle_ns = 0;           // until.settle
-
-  uint64_t sends = 0;
-  uint64_t acked = 0;
-  uint64_t failed = 0;
-  uint64_t unknown = 0;  // including sends that were never resolved
-  uint64_t records_read = 0;
-  uint64_t records_lost_permitted = 0;  // acked to a client
-  uint64_t offsets_reused = 0;
-  uint64_t faults = 0;              // with an observed effect
-  uint64_t faults_overlapping = 0;  // faults that were active while a send was under way
-  uint64_t malformed_events = 0;
-
-  // Returns the whole seconds of until.settle that would test the property; 0 if it was long
-  // enough.
-  int64_t settle_needed_s(const PropertyResult& result) const {
-    return result.too_short_ns == 0 ? 0 : (settle_ns + result.too_short_ns) / kSecondNs + 1;
-  }
-  const PropertyResult* property(std::string_view id) const;
-  Harm harm() const;  // of all clients
-  // Returns whether records or clients were harmed, or had to wait, or the settings permitted harm.
-  bool has_harm() const;
-};
-
-// Adds a result. If several checkers have judged the same property, one violation is enough to make
-// it violated, and one check to make it held.
-void add_result(PropertyResult result, std::vector<PropertyResult>& results);
-
-// Turns the counts of a scale model into estimates of the real ones.
-void scale_back(const ClientSetups& clients, CheckReport& report);
-
-// Sets the verdict from the rest of the report: violated if a property or limit is; otherwise
-// unknown if something could not be decided; otherwise held.
-void decide(CheckReport& report);
-
-// Returns the report as text: the verdict, one line for each property, totals and findings.
-std::string report_text(const CheckReport& report);
-// Returns the report as one JSON object.
-std::string report_json(const CheckReport& report);
 
 class AccountKeeper;
 class Bottlenecks;

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::check {
 

@@ -3,10 +3,12 @@
 // the clients of both, through the same classes of model/harm.
 #pragma once
 
-#include "model/check/suite.h"
+#include "broker/history/machines.h"
+#include "model/check/report.h"
 #include "model/harm/receipts.h"
 #include "model/harm/results.h"
 #include "model/sites/site_history.h"
+#include "model/state/event_bus.h"
 
 namespace faultline::check {
 

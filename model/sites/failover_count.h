@@ -3,7 +3,7 @@
 // stranded there, read twice or skipped.
 #pragma once
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "model/harm/receipts.h"
 #include "model/harm/results.h"
 #include "model/sites/site_history.h"

@@ -2,7 +2,7 @@
 // Makes one report of those of two sites.
 #pragma once
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::check {
 

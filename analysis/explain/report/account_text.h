@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::report {
 

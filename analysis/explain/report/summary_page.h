@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::report {
 

@@ -12,7 +12,7 @@
 #include "analysis/explain/why/replica_view.h"
 #include "analysis/explain/why/stall.h"
 #include "broker/history/sends.h"
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/schema/description.h"
 #include "sim/disk/disk_events.h"

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 
 namespace faultline::report {
 

@@ -2,7 +2,7 @@
 // Plays the advice of a run before it is given.
 #pragma once
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/schema/scenario.h"
 
 namespace faultline::scenarios {

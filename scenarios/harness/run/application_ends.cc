@@ -11,6 +11,7 @@
 #include "broker/history/pipelines.h"
 #include "broker/history/programs.h"
 #include "broker/history/traffic.h"
+#include "model/state/event_bus.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/sites.h"

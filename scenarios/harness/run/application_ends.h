@@ -8,7 +8,7 @@
 #include <string>
 
 #include "broker/history/programs.h"
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/recorder.h"
 

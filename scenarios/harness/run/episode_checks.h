@@ -8,9 +8,10 @@
 #include <span>
 #include <vector>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/run/java_exceptions.h"
 #include "scenarios/harness/schema/scenario.h"
+#include "sim/trace/recorder.h"
 
 namespace faultline::scenarios {
 

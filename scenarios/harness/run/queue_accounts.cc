@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "broker/history/share_reasons.h"
+#include "model/state/event_bus.h"
 
 namespace faultline::scenarios {
 namespace {

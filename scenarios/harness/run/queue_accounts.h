@@ -15,7 +15,7 @@
 #include "broker/history/markers.h"
 #include "broker/history/records.h"
 #include "broker/history/shares.h"
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/recorder.h"
 

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/check/suite.h"
 #include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/run/simulation.h"
 

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "model/check/suite.h"
+#include "model/check/report.h"
 #include "scenarios/harness/run/budget.h"
 #include "scenarios/harness/run/episode_checks.h"
 #include "scenarios/harness/schema/parse.h"

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "broker/history/log.h"
 #include "broker/history/sends.h"
 #include "broker/streams/core/restoring.h"
 #include "scenarios/harness/run/client_programs.h"
