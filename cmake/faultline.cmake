@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The vocabulary of every CMakeLists.txt below the root:
 #   faultline_library(NAME [CATCHES] [POSIX] [COLD] [SRCS ..] [APART ..] [COLD_APART ..] [HDRS ..] [DEPS ..] [PUBLIC_LIBS ..]
-#                     [PRIVATE_LIBS ..] [NATIVE_SRCS ..] [NATIVE_DEPS ..])
+#                     [PRIVATE_LIBS ..] [NATIVE_SRCS ..] [NATIVE_DEPS ..] [UNOPTIMIZED ..] [PRECOMPILE HEADER])
 #   faultline_executable(NAME SRCS .. [HDRS ..] [DEPS ..] [PRIVATE_LIBS ..])
 #   faultline_test(NAME SRCS .. [APART ..] [DEPS ..] [LABELS unit|property|golden|sim ..] [PRIVATE_LIBS ..])
 #   faultline_bench(NAME SRCS .. [DEPS ..] [PRIVATE_LIBS ..])
@@ -50,9 +50,11 @@ endfunction()
 # are disabled, except in a library that CATCHES those of a third party. Sources that stand APART
 # are compiled separately. WebAssembly leaves out what is NATIVE, and gives a library that uses POSIX the
 # substitutes in analysis/cli/wasi. It optimizes COLD libraries and COLD_APART sources for size: they take
-# little of a run's time, and much of the page.
+# little of a run's time, and much of the page. Native builds compile UNOPTIMIZED sources with -O0, in a third of
+# the time; that is for code whose work does not grow with the events of a run. They PRECOMPILE a header that most
+# sources of the library include.
 function(faultline_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "" "SRCS;APART;COLD_APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "PRECOMPILE" "SRCS;APART;COLD_APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS;UNOPTIMIZED")
   faultline_no_leftovers(${name} ${arg_UNPARSED_ARGUMENTS})
   if(NOT FAULTLINE_WASM)
     list(APPEND arg_SRCS ${arg_NATIVE_SRCS})
@@ -61,21 +63,35 @@ function(faultline_library name)
     set_source_files_properties(${arg_COLD_APART} PROPERTIES COMPILE_OPTIONS -Oz SKIP_PRECOMPILE_HEADERS ON)
   endif()
   list(APPEND arg_APART ${arg_COLD_APART})
-  if(arg_SRCS OR arg_APART)
+  if(arg_SRCS OR arg_APART OR arg_UNOPTIMIZED)
     set(scope PUBLIC)
     set(units ${arg_APART})
     faultline_join(units ${arg_SRCS})
-    add_library(${name} STATIC ${units})
+    set(unoptimized "")
+    faultline_join(unoptimized ${arg_UNOPTIMIZED})
+    add_library(${name} STATIC ${units} ${unoptimized})
+    if(NOT unoptimized)
+      target_link_options(${name} INTERFACE  # see faultline_optimized_first()
+        "$<$<BOOL:$<TARGET_PROPERTY:OPTIMIZED_FIRST>>:-Wl,--whole-archive,$<TARGET_FILE:${name}>,--no-whole-archive>")
+    elseif(NOT FAULTLINE_WASM AND NOT CMAKE_BUILD_TYPE STREQUAL "Quick")
+      set_source_files_properties(${unoptimized} PROPERTIES COMPILE_OPTIONS -O0 SKIP_PRECOMPILE_HEADERS ON)
+    endif()
     target_link_libraries(${name} PRIVATE ${arg_PRIVATE_LIBS})
     if(arg_POSIX AND FAULTLINE_WASM)
       faultline_substitute_posix(${name})
     elseif(arg_COLD AND FAULTLINE_WASM)
       target_compile_options(${name} PRIVATE -fno-exceptions -Oz)
-    elseif(NOT arg_CATCHES OR FAULTLINE_WASM)  # the few that do would need their own precompiled headers
+    elseif(NOT arg_CATCHES OR FAULTLINE_WASM)
       target_compile_options(${name} PRIVATE -fno-exceptions)
-      if(FAULTLINE_PRECOMPILE)
+      if(FAULTLINE_PRECOMPILE AND arg_PRECOMPILE AND NOT FAULTLINE_WASM)
+        target_precompile_headers(${name} PRIVATE <fmt/format.h> <${arg_PRECOMPILE}>)
+        # The checksum only keeps the path of the checkout out of ccache's key; ccache also hashes each included header.
+        file(CONFIGURE OUTPUT "CMakeFiles/${name}.dir/cmake_pch.hxx.pch.sum" CONTENT "${arg_PRECOMPILE}")
+      elseif(FAULTLINE_PRECOMPILE)
         target_precompile_headers(${name} REUSE_FROM faultline_precompiled)
       endif()
+    elseif(FAULTLINE_PRECOMPILE)
+      target_precompile_headers(${name} REUSE_FROM faultline_precompiled_catching)
     endif()
   else()
     set(scope INTERFACE)
@@ -113,6 +129,14 @@ function(faultline_executable name)
   target_link_libraries(${name} PRIVATE ${arg_DEPS} ${arg_PRIVATE_LIBS} faultline_options)
 endfunction()
 
+# The linker keeps the first copy of each inline function. A program with code at -O0 therefore links its
+# optimized libraries before everything else; otherwise they would call the slow copies.
+function(faultline_optimized_first program)
+  if(NOT FAULTLINE_WASM)
+    set_target_properties(${program} PROPERTIES OPTIMIZED_FIRST ON)
+  endif()
+endfunction()
+
 # Defines a GoogleTest binary; each TEST() in it is a test of ctest. RapidCheck is available, too.
 function(faultline_test name)
   if(NOT FAULTLINE_TESTS)
@@ -127,18 +151,23 @@ function(faultline_test name)
   if(NOT arg_LABELS)
     set(arg_LABELS unit)
   endif()
-  # Most tests run for milliseconds, so that optimizing them costs more than it saves. The code that
-  # they test is optimized as ever.
-  if(arg_LABELS MATCHES "sim|property")
+  # Most tests spend their time in the libraries, so optimizing their own code costs more than it saves.
+  # Programs that consist of properties also run their generators and models many times.
+  if(arg_LABELS MATCHES "property" AND NOT arg_LABELS MATCHES "unit")
     target_precompile_headers(${name} REUSE_FROM faultline_test_pch)
   else()
     target_precompile_headers(${name} REUSE_FROM faultline_quick_test_pch)
     target_compile_options(${name} PRIVATE -O0)
+    faultline_optimized_first(${name})
   endif()
   # Two of what `./dev test` has: these tests compute all the time, while those of clients mostly wait.
   list(JOIN arg_LABELS "+" label)  # `ctest -L` takes a regular expression, so "unit+sim" matches either name
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 NO_PRETTY_VALUES
     PROPERTIES LABELS "${label}" TIMEOUT 1200 PROCESSORS 2)
+  # With this list, cmake/choose finds the cases of programs that have not been built.
+  cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY "${PROJECT_SOURCE_DIR}" OUTPUT_VARIABLE folder)
+  string(JOIN " " line ${name} ${folder} ${label} ${arg_SRCS} ${arg_APART})
+  file(APPEND "${PROJECT_BINARY_DIR}/test_programs.txt" "${line}\n")
 endfunction()
 
 # Registers a test that is always skipped, in place of tests that this build cannot contain.

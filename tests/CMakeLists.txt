@@ -26,6 +26,7 @@ if(FAULTLINE_TESTS)
   find_package(GTest REQUIRED)
   find_package(rapidcheck REQUIRED)
   include(GoogleTest)
+  file(WRITE "${PROJECT_BINARY_DIR}/test_programs.txt" "")
 
   add_library(faultline_test_main INTERFACE)
   target_link_libraries(faultline_test_main INTERFACE
@@ -37,7 +38,8 @@ if(FAULTLINE_TESTS)
     target_include_directories(${pch} PRIVATE "${PROJECT_SOURCE_DIR}")
     target_link_libraries(${pch} PRIVATE faultline_test_main faultline_options)
     target_precompile_headers(${pch} PRIVATE
-      <gtest/gtest.h> <gmock/gmock.h> <rapidcheck.h> <rapidcheck/gtest.h> <rapidcheck/state.h>)
+      <gtest/gtest.h> <gmock/gmock.h> <rapidcheck.h> <rapidcheck/gtest.h> <rapidcheck/state.h>
+      <coroutine> <filesystem> <fstream> <ranges> <span> <variant> <fmt/format.h>)
     faultline_sum_of_precompiled(${pch})
   endforeach()
   target_compile_options(faultline_quick_test_pch PRIVATE -O0)

@@ -11,15 +11,17 @@ faultline_library(
 faultline_executable(faultline-demo SRCS demo_main.cc DEPS faultline_story faultline_heap PRIVATE_LIBS CLI11::CLI11)
 faultline_library(
   faultline_reproduce CATCHES POSIX
-  SRCS incident_files.cc reproduce.cc reproduce_arguments.cc reproduce_text.cc
+  UNOPTIMIZED incident_files.cc reproduce.cc reproduce_arguments.cc reproduce_text.cc
   HDRS incident_files.h reproduce_options.h reproduce_text.h
   DEPS faultline_base faultline_incident faultline_incident_facts faultline_shrink faultline_story faultline_symptom faultline_why
   PRIVATE_LIBS CLI11::CLI11)
 faultline_library(
   faultline_cli CATCHES POSIX
-  SRCS applications.cc branch.cc compare.cc figures_text.cc campaign_text.cc check.cc each_place.cc finding_files.cc endless_check.cc long_run.cc commands.cc
-       event_columns.cc events.cc files.cc files_read.cc help_arguments.cc init.cc layout.cc layout_arguments.cc layout_input.cc layout_page.cc layout_plan.cc layout_terms.cc
-       lint.cc merge.cc metrics.cc model.cc model_arguments.cc model_schedule.cc museum.cc omissions.cc playground.cc printed_lines.cc report.cc requests.cc run.cc shrink.cc stored_results.cc stream.cc stream_lines.cc symptom_option.cc ticket.cc why.cc
+  SRCS event_columns.cc events.cc files.cc files_read.cc omissions.cc printed_lines.cc requests.cc stream.cc stream_lines.cc ticket.cc
+  UNOPTIMIZED commands.cc help_arguments.cc layout_arguments.cc model_arguments.cc
+       applications.cc branch.cc compare.cc figures_text.cc campaign_text.cc check.cc each_place.cc finding_files.cc endless_check.cc long_run.cc
+       init.cc layout.cc layout_input.cc layout_page.cc layout_plan.cc layout_terms.cc lint.cc merge.cc metrics.cc model.cc model_schedule.cc museum.cc
+       playground.cc report.cc run.cc shrink.cc stored_results.cc symptom_option.cc why.cc
   APART review.cc service_options.cc templates.cc
   HDRS review_options.h service_options.h templates.h branch_options.h calibrate_options.h campaign_options.h campaign_text.h certificates_options.h each_place.h finding_files.h endless_check.h long_run.h event_columns.h
        earlier_build.h figures_text.h files.h files_read.h help_arguments.h import_options.h layout_input.h layout_options.h metrics_options.h model_arguments.h museum_options.h needs_native.h omissions.h playground_options.h printed_lines.h processors.h reading_verbs.h
@@ -33,3 +35,4 @@ faultline_library(
   NATIVE_SRCS calibrate.cc certificates.cc earlier_build.cc import.cc layout_play.cc run_on_nodes.cc stream_port.cc
   NATIVE_DEPS faultline_broker_process faultline_calibrate faultline_layout_play faultline_real faultline_runtime faultline_tls)
 faultline_executable(faultline SRCS main.cc DEPS faultline_cli faultline_heap)
+faultline_optimized_first(faultline)

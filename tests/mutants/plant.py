@@ -52,7 +52,8 @@ class Planter:
         if os.path.exists(path):
             return path
         archive, copy = self.archive
-        command = self.links[name].replace(f" {archive} ", f" {copy} ").replace(f" -o bin/{name} ", f" -o {path} ")
+        command = self.links[name].replace(os.path.join(self.build_dir, archive), copy)
+        command = command.replace(f" {archive} ", f" {copy} ").replace(f" -o bin/{name} ", f" -o {path} ")
         linked = watched.run(command, self.build_dir)
         if linked.code != 0 or not os.path.exists(path) or copy not in command:
             raise RuntimeError(f"cannot link {name} with the mutant\n{linked.output[-2000:]}")

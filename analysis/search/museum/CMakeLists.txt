@@ -28,7 +28,8 @@ std::span<const ScenarioText> scenario_texts() { return kTexts; }
 ]] @ONLY)
 faultline_library(
   faultline_museum
-  SRCS catalogue.cc
+  UNOPTIMIZED
+       catalogue.cc
        group_bugs.cc
        producer_bugs.cc
        queue_bugs.cc

@@ -3,7 +3,7 @@
 find_package(nlohmann_json REQUIRED)
 faultline_library(
   faultline_play COLD CATCHES
-  SRCS captions.cc group_stage.cc play.cc stage.cc
+  UNOPTIMIZED captions.cc group_stage.cc play.cc stage.cc  # natively, only tests use them
   HDRS captions.h group_stage.h play.h stage.h
   DEPS faultline_base faultline_check faultline_outcome faultline_report faultline_scenario_schema faultline_scenarios
        faultline_server faultline_shell_text faultline_trace faultline_why
