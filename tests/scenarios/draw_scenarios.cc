@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Prints legal scenarios with unusual settings, one on each line: draw_scenarios FIRST LAST.
+// Prints legal scenarios with unusual settings, one on each line: draw_scenarios FIRST LAST [KEY].
 // It walks the outline of the file format, proposes values for its keys, and keeps those that the
-// parser accepts. So a new key is drawn without a change here.
+// parser accepts. Each key has its own random numbers, so a new key is drawn without a change here
+// and does not shift the others. With KEY, it draws as if the format had no key of that name.
 #include <algorithm>
 #include <cmath>
 #include <iostream>
@@ -11,6 +12,7 @@
 #include <nlohmann/json.hpp>
 #include <rapidcheck.h>
 
+#include "broker/base/prng.h"
 #include "scenarios/harness/schema/outline.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/units.h"
@@ -30,11 +32,7 @@ const std::set<std::string_view> kNotDrawn = {"rules_off",
                                               "sites",
                                               "links",
                                               "copies",
-                                              "site",
-                                              "link",
                                               "remote_storage",
-                                              "plugins",
-                                              "connectors",
                                               "properties",
                                               "application.commit",
                                               "application.deadline.ms",
@@ -42,14 +40,8 @@ const std::set<std::string_view> kNotDrawn = {"rules_off",
                                               "software",
                                               "library",
                                               "command",
-                                              "samples",
-                                              "service",
-                                              "at_end",
                                               "deliveries",
                                               "random",
-                                              "call",
-                                              "call_after",
-                                              "thread_number",
                                               "$schema",
                                               "name",
                                               "notes",
@@ -88,6 +80,16 @@ bool one_in(int count) { return below(count) == 0; }
 template <class T>
 T any_of(const std::vector<T>& values) {
   return *rc::gen::elementOf(values);
+}
+
+// Draws an item by its name, so that a new item changes only the draws that choose it.
+template <class T, class Name>
+T any_named(const std::vector<T>& items, Name name_of) {
+  const auto salt = static_cast<uint64_t>(below(INT32_MAX));
+  return std::ranges::max(items, {}, [&](const T& item) {
+    const std::string_view name = std::invoke(name_of, item);
+    return kWordsNotDrawn.contains(name) ? 0 : mix64(salt ^ stream_id(name));
+  });
 }
 
 // Each order of magnitude is equally likely.
@@ -147,7 +149,7 @@ Json value_of(const metadata::ConfigDef& def) {
     std::vector<std::string> words;
     for (const auto word : std::views::split(def.values, '|'))
       words.emplace_back(word.begin(), word.end());
-    return any_of(words);
+    return any_named(words, std::identity());
   }
   if (def.name.ends_with(".id")) return "id-" + std::to_string(below(1'000'000));
   if (def.name == "replica.selector.class")
@@ -196,12 +198,8 @@ Json value_of(const OutlineKey& key) {
               {"p99", std::to_string(median * between({1, 10})) + "us"}};
     }
     case kWindow: return Json::array({"2s", "15s"});
-    case kWord: {
-      std::vector<Word> words = key.words;
-      std::erase_if(words, [](const Word& each) { return kWordsNotDrawn.contains(each.name); });
-      return any_of(words).name;
-    }
-    case kWords: return Json::array({any_of(key.words).name});
+    case kWord: return any_named(key.words, &Word::name).name;
+    case kWords: return Json::array({any_named(key.words, &Word::name).name});
     case kPartitions: return Json::array({"orders-0"});
     case kNodeGroups: return Json::array({Json::array({"b1"}), Json::array({"b2", "b3"})});
     case kConfig: return value_of(*key.configs.front());
@@ -254,6 +252,8 @@ Json skeleton() {
 
 class Drawing {
  public:
+  Drawing(uint64_t seed, std::string_view unknown_key) : seed_(seed), unknown_key_(unknown_key) {}
+
   Json draw() {
     static const OutlineKey kOutline = outline();
     vary(kOutline, Path());
@@ -261,79 +261,108 @@ class Drawing {
   }
 
  private:
-  // Keeps the first of several proposals that leaves the scenario legal.
-  void propose(const Path& path, int attempts, const std::function<Json()>& value) {
-    while (attempts-- > 0) {
-      Json changed = scenario_;
-      changed[path] = value();
-      if (!parse_scenario(changed.dump(), "drawn.json").ok()) continue;
-      scenario_ = std::move(changed);
-      return;
-    }
+  // Calls `draw` with random numbers that depend only on the seed, the path and the attempt.
+  template <class Draw>
+  std::invoke_result_t<Draw> drawn_at(const Path& path, int attempt, Draw draw) const {
+    const rc::Random random(mix(seed_, stream_id(path.to_string()), 0, attempt));
+    return rc::gen::exec(draw)(random, rc::kNominalSize).value();
+  }
+
+  bool is_drawn(std::string_view key) const {
+    return !kNotDrawn.contains(key) && key != unknown_key_;
+  }
+
+  // Sets the value and returns true, unless that makes the scenario illegal.
+  bool propose(const Path& path, Json value) {
+    Json changed = scenario_;
+    changed[path] = std::move(value);
+    if (!parse_scenario(changed.dump(), "drawn.json").ok()) return false;
+    scenario_ = std::move(changed);
+    return true;
+  }
+
+  void set_sometimes(const Path& path, int attempts, const std::function<Json()>& value) {
+    if (!drawn_at(path, 0, [&] { return one_in(rarity_); })) return;
+    for (int attempt = 1; attempt <= attempts; ++attempt)
+      if (propose(path, drawn_at(path, attempt, value))) return;
   }
 
   // Adds an item with the keys that it may need. Clients and topics come from the skeleton.
-  void extend(const OutlineKey& list, const Path& path) {
-    auto variants = list.variants;
-    std::erase_if(variants, [](const auto& each) { return kWordsNotDrawn.contains(each.first); });
-    auto variant = variants.empty() ? decltype(variants)::value_type{} : any_of(variants);
-    const auto common = any_of<std::string>({"kill", "stop", "power_loss", "pause", "partition"});
-    for (const auto& each : list.variants)
-      if (each.first == common && one_in(2)) variant = each;
-    int attempt = 0;
+  void extend(const OutlineKey& list, const Path& path, int number) {
+    using Variant = decltype(list.variants)::value_type;
+    const Path label = path / "new" / number;
+    const Variant variant = drawn_at(label, 0, [&] {
+      const auto common = any_of<std::string>({"kill", "stop", "power_loss", "pause", "partition"});
+      for (const Variant& each : list.variants)
+        if (each.first == common && one_in(2)) return each;
+      return list.variants.empty() ? Variant() : any_named(list.variants, &Variant::first);
+    });
     const size_t count = scenario_.contains(path) ? scenario_[path].size() : 0;
-    propose(list.kind == KeyKind::kMap ? path / "alice" : path / count, 40, [&] {
+    const Path place = list.kind == KeyKind::kMap ? path / "alice" : path / count;
+    for (int attempt = 1; attempt <= 40; ++attempt) {
       Json item = Json::object();
-      const bool is_plain = ++attempt < 10;
+      if (!list.selector.empty()) item[list.selector] = variant.first;
+      std::vector<std::pair<std::string, Json>> extras;
       for (const OutlineKey& key : list.keys) {
         if (!list.variants.empty() && std::ranges::count(variant.second, key.name) == 0) continue;
-        if (key.name == "site" || key.name == "link" || key.applies_to == "fail-over") continue;
-        if (key.required || kRanges.contains(key.name) || key.name == "node" ||
-            (!is_plain && one_in(2)))
-          item[key.name] = value_of(key);
+        if (key.name == unknown_key_ || key.name == list.selector ||
+            kWordsNotDrawn.contains(key.applies_to))
+          continue;
+        const Json value = drawn_at(label / key.name, attempt, [&] { return value_of(key); });
+        if (key.required || kRanges.contains(key.name) || key.name == "node")
+          item[key.name] = value;
+        else if (attempt >= 10)
+          extras.emplace_back(key.name, value);
       }
-      if (!list.selector.empty()) item[list.selector] = variant.first;
-      return item;
-    });
+      if (propose(place, item)) return;
+      // Optional keys are tried one at a time, so that a rejected one does not affect the others.
+      for (const auto& [name, value] : extras) {
+        Json larger = item;
+        larger[name] = value;
+        if (propose(place, larger)) return;
+      }
+    }
   }
 
   // NOLINTNEXTLINE(misc-no-recursion): as deep as the file format
   void vary(const OutlineKey& object, const Path& at) {
     for (const OutlineKey& key : object.keys) {
       const Path path = at / key.name;
-      if (kNotDrawn.contains(key.name) || key.applies_to == "fail-over" ||
-          key.name == object.selector)
-        continue;
+      if (!is_drawn(key.name) || key.name == object.selector) continue;
       if (key.kind == KeyKind::kObject) {
         vary(key, path);
       } else if (key.kind == KeyKind::kList || key.kind == KeyKind::kMap) {
         if (key.name == "controllers") continue;
-        const int more =
-            key.name == "timeline" ? 1 + below(3) : int{!scenario_.contains(path) && one_in(5)};
-        for (int i = 0; i < more; ++i) extend(key, path);
+        const int more = drawn_at(path, 0, [&] {
+          return key.name == "timeline" ? 1 + below(3)
+                                        : int{!scenario_.contains(path) && one_in(5)};
+        });
+        for (int i = 0; i < more; ++i) extend(key, path, i);
         const Json items = scenario_.contains(path) ? scenario_[path] : Json::array();
         for (const auto& item : items.items()) vary(key, path / item.key());
       } else if (key.kind == KeyKind::kConfigs) {
         for (const metadata::ConfigDef* def : key.configs)
-          if (!kNotDrawn.contains(def->name) && one_in(rarity_))
-            propose(path / std::string(def->name), 3, [&] { return value_of(*def); });
-      } else if (one_in(rarity_)) {
-        propose(path, 6, [&] { return value_of(key); });
+          if (is_drawn(def->name))
+            set_sometimes(path / std::string(def->name), 3, [&] { return value_of(*def); });
+      } else {
+        set_sometimes(path, 6, [&] { return value_of(key); });
       }
     }
   }
 
-  Json scenario_ = skeleton();
-  int rarity_ = any_of<int>({8, 15, 30});  // one key in so many is set
+  const uint64_t seed_;
+  const std::string_view unknown_key_;
+  Json scenario_ = drawn_at(Path(), 0, [] { return skeleton(); });
+  // Each key is set with a chance of 1 in `rarity_`.
+  int rarity_ = drawn_at(Path(), 1, [] { return any_of<int>({8, 15, 30}); });
 };
 
 }  // namespace
 }  // namespace faultline::scenarios
 
 int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape): it fails the test
-  if (argc != 3) return 64;
-  const auto scenarios =
-      rc::gen::exec([] { return faultline::scenarios::Drawing().draw().dump(); });
+  if (argc != 3 && argc != 4) return 64;
   for (uint64_t seed = std::stoull(argv[1]); seed <= std::stoull(argv[2]); ++seed)
-    std::cout << scenarios(rc::Random(seed), rc::kNominalSize).value() << '\n';
+    std::cout << faultline::scenarios::Drawing(seed, argc == 4 ? argv[3] : "").draw().dump()
+              << '\n';
 }
