@@ -46,15 +46,15 @@ HANGS_AFTER = 10  # as a multiple of the CPU time of the original code
 class JoinedPlanter(plant.Planter):  # type: ignore[misc]  # plant.py has no types
     """Sources are compiled in groups, so the mutant is compiled together with the other sources of its group."""
 
-    def __init__(self) -> None:
-        super().__init__(str(ROOT), str(BUILD), str(HOME / "mutant"), ("faultline",))
+    def __init__(self, program: str = "faultline") -> None:
+        super().__init__(str(ROOT), str(BUILD), str(HOME / "mutant"), (program,))
         self.joined: dict[str, tuple[str, str]] = {}  # source: the joined file that includes it, and the command that compiles it
         for path, command in self.compiles.items():
             if "/joined/" in path:
                 for source in re.findall(r'#include "(.+\.cc)"', (ROOT / path).read_text(encoding="utf-8")):
                     self.joined[source] = (path, command)
 
-    def compile(self, mutant: mutate.Mutant) -> bool:
+    def compile(self, mutant: mutate.Mutant, is_optimized: bool = True) -> bool:
         shutil.rmtree(self.home, ignore_errors=True)
         os.makedirs(os.path.join(self.home, "bin"))
         text = (ROOT / mutant.path).read_text(encoding="utf-8")
@@ -68,6 +68,8 @@ class JoinedPlanter(plant.Planter):  # type: ignore[misc]  # plant.py has no typ
             unit = pathlib.Path(self.home, "joined.cc")
             unit.write_text((ROOT / whole).read_text(encoding="utf-8").replace(f'"{mutant.path}"', f'"{slipped}"'), encoding="utf-8")
         words = shlex.split(command)
+        if not is_optimized:  # the precompiled header fits only optimized code
+            words = [word for word in words if word != "-include" and "cmake_pch" not in word] + ["-O0"]
         made = words[words.index("-o") + 1]
         member = os.path.join(self.home, os.path.basename(made))
         words[words.index("-o") + 1], words[words.index("-c") + 1] = member, str(unit)

@@ -38,7 +38,7 @@ class Patches(unittest.TestCase):
 
     def test_the_kept_slips_still_apply(self) -> None:
         here = pathlib.Path(__file__).resolve().parent
-        slips = sorted(here.glob("slips/*/*.patch"))
+        slips = sorted([*here.glob("slips/*/*.patch"), *here.glob("fixes/*.patch")])
         self.assertGreater(len(slips), 0)
         for slip in slips:
             with self.subTest(slip.name):

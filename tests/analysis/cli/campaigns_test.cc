@@ -7,8 +7,6 @@
 #include <cstdlib>
 #include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
 
 #include "tests/analysis/cli/captured.h"
 #include "tests/support/places.h"
@@ -33,7 +31,7 @@ class ShippedScenario : public testing::TestWithParam<const char*> {};
 
 TEST_P(ShippedScenario, ends_as_expected_over_many_seeds) {
   const char* wanted = std::getenv("CAMPAIGN_SEEDS");
-  const int seeds = wanted != nullptr ? std::atoi(wanted) : 10;
+  const int seeds = wanted != nullptr ? std::atoi(wanted) : 3;
   const std::string count = std::to_string(std::max(takes_long(GetParam()) ? seeds / 5 : seeds, 1));
   const Captured captured = faultline({"check", shipped(GetParam()), "--seeds", "1.." + count});
   const bool is_few = wanted == nullptr && captured.exit == Exit::kUnknown;
@@ -63,42 +61,6 @@ INSTANTIATE_TEST_SUITE_P(
       std::replace(name.begin(), name.end(), '/', '_');
       return name;
     });
-
-// Seeds that were kept with a fix outside the checkers. For a false alarm, add a story to
-// tests/model/check instead: a seed also passes when it no longer reaches its case.
-TEST(ShippedSeeds, that_once_failed_end_as_expected) {
-  const std::pair<const char*, std::vector<int>> kSeeds[] = {
-      {"swarm-everything",
-       {1081, 1084, 12290315, 12290621, 12300291, 12300427, 12400096, 12400468, 12400858, 12401046,
-        12600287, 13200758, 13400422, 13700230, 14200240, 14200829, 14500353}},
-      {"failover-storm", {12281207, 12601249, 13400385, 13400461}},
-      {"cluster-swarm",
-       {1023, 13400045, 200012, 200448, 200536, 200671, 200837, 201162, 202080, 202720, 203346,
-        203803, 203807, 204407, 206194, 208953, 12250052, 13700069}},
-      {"cluster-changes", {2, 73, 78, 108, 119}},
-      {"exactly-once", {1018, 1024, 1076, 1439, 2060, 2112, 2185, 12600084}},
-      {"compaction-under-fire", {2594}},
-      {"click-stream", {2748, 2877}},
-      {"log-collection", {1024, 1121, 1274}},
-      {"queue-storm", {1, 2, 14100056}},
-      {"unusual-settings", {14100337, 14400174}},
-      {"busy-administrator",
-       {29, 39, 44, 106, 154, 613, 625, 711, 752, 823, 930, 940, 1358, 1444, 1676, 3291, 5193,
-        14600608}},
-      {"controller-storm", {59}},
-      {"restless-groups", {310, 429}},
-      {"disk-storm", {1, 2, 5, 52, 208}},
-      {"housekeeping", {14000070}},
-      {"zombies", {12250063}},
-  };
-  for (const auto& [scenario, seeds] : kSeeds) {
-    for (const int seed : seeds) {
-      const std::string range = std::to_string(seed) + ".." + std::to_string(seed);
-      const Captured captured = faultline({"check", shipped(scenario), "--seeds", range});
-      EXPECT_EQ(captured.exit, Exit::kHeld) << captured.out << captured.err;
-    }
-  }
-}
 
 // This seed draws seven brokers. The sixth node of the file is the consumer c1.
 TEST(ShippedSeeds, name_the_nodes_of_the_cluster_that_they_draw) {

@@ -43,6 +43,22 @@ TEST_F(Controllers, what_the_active_one_writes_reaches_all) {
   EXPECT_EQ(refused.error().code, ErrorCode::kClosed);
 }
 
+TEST_F(Controllers, one_that_could_not_store_an_election_writes_nothing_more) {
+  const int active = machines.active();
+  const int failing = active % 3 + 1;
+  ASSERT_TRUE(machines.await(machines.metadata(active).write(topic("a", 1))));
+  ASSERT_TRUE(all_have("a"));
+  const Offset end = machines.log(failing).log_end_offset();
+  machines.may_fail = true;
+  machines.disk(failing).fail_sync_in(1);
+  machines.kill(active);
+  machines.advance(seconds(10));
+  machines.start(active);
+  machines.advance(seconds(20));
+  EXPECT_GT(machines.log(active).log_end_offset(), end);
+  EXPECT_EQ(machines.log(failing).log_end_offset(), end);
+}
+
 TEST_F(Controllers, another_one_takes_over_with_all_that_was_written) {
   for (uint64_t round = 1; round <= 4; ++round) {
     const int active = machines.active();

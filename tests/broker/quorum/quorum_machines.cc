@@ -63,8 +63,8 @@ Task<void> QuorumMachines::live(Machine* machine) {
   quorum.directory_id = machine->logs->meta().directory_id;
   quorum.endpoint = endpoint_of(machine->id);
   configure(quorum);
-  const auto on_error = [](const Error& error) {
-    EXPECT_EQ(error.code, ErrorCode::kCancelled) << error.to_string();
+  const auto on_error = [this](const Error& error) {
+    EXPECT_TRUE(may_fail || error.code == ErrorCode::kCancelled) << error.to_string();
   };
   machine->metadata =
       std::make_unique<MetadataQuorum>(*machine->env, *machine->logs, **log, quorum, on_error);

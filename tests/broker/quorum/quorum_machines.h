@@ -24,6 +24,7 @@ class QuorumMachines {
 
   // Adjusts the configuration of controllers that start later.
   std::function<void(QuorumConfig& config)> configure = [](QuorumConfig&) {};
+  bool may_fail = false;  // otherwise, a controller that reports an error fails the test
   static Endpoint endpoint_of(int id) { return {"localhost", static_cast<uint16_t>(9190 + id)}; }
 
   void start(int controller);

@@ -341,6 +341,33 @@ TEST(Exemptions, excuse_their_case_and_nothing_beside_it) {
   }
 }
 
+TEST(Exemptions, an_audit_may_find_deleted_records_again_but_not_another_end) {
+  for (const Offset end : {2, 1}) {
+    Tale tale(lone(true));
+    tale.open();
+    tale.append(0);
+    tale.append(1);
+    tale.tell(1, LogStartMoved{"orders", 0, 1, "started anew"});
+    tale.tell(1, LogAudited{"orders", 0, 0, end, 0, true, ""});
+    EXPECT_EQ(tale.end().property("S2")->violations == 0, end == 2);
+  }
+}
+
+TEST(Exemptions, only_a_replaced_coordinator_may_try_to_abort_a_transaction_early) {
+  for (const int32_t coordinator : {2, 1}) {
+    Tale tale(three(true));
+    tale.open_transaction();
+    tale.lead(1, 1, "__transaction_state");
+    tale.lead(coordinator, 2, "__transaction_state");
+    const std::string writing(TransactionDecided::kWriting);
+    tale.tell(coordinator, TransactionDecided{"t", 7, 0, "Ongoing", 60'000, writing});
+    tale.wait(1);
+    tale.tell(1, TransactionDecided{"t", 7, 1, "PrepareAbort", 60'000, writing});
+    EXPECT_EQ(report_json(tale.end()).contains("its coordinator aborts it after"),
+              coordinator == 1);
+  }
+}
+
 TEST(Bounds, a_broken_promise_prints_the_terms_of_its_bound) {
   Tale tale(Options{.bounds = {.request = Bound("linger.ms", 3 * kSecondNs) +
                                           Bound("retry.backoff.ms", 10 * kSecondNs) * 2}});

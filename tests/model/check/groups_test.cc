@@ -677,6 +677,21 @@ TEST(GroupCheckers, Gp7_trips_on_what_was_written_before_the_end_of_the_faults) 
   }
 }
 
+TEST(GroupCheckers, Gp7_counts_reading_again_as_progress_only_after_an_abort) {
+  for (const bool aborts : {true, false}) {
+    GroupStory story;
+    story.make_reader();
+    story.write(4, 3);
+    story.tail();
+    story.time_ns += 60'000'000'000;
+    story.answer(3, story.commit(3, 1, 3), aborts ? "ABORTED" : "");
+    story.read(3, 0, {1, 2, 3});
+    story.read(4, 0, {1, 2, 3, 4}, 2);
+    story.read_through(4, 2);
+    EXPECT_EQ(story.end().property("Gp7")->violations == 0, aborts);
+  }
+}
+
 // The lost records may include a transaction that the readers wait for. They are at offset 3, and
 // were given records up to `stable`; -1: none.
 void expect_wait(bool is_forgotten, bool is_careful, Offset stable) {

@@ -88,6 +88,29 @@ PlannedFault fault_at(uint32_t id, FaultKind kind, Duration at) {
   return fault;
 }
 
+TEST(FaultExecution, random_choices_of_programs_end_with_the_faults) {
+  std::vector<int64_t> ticks;
+  Random* random = nullptr;
+  NullSink sink;
+  World world(1, std::make_unique<FifoChooser>(), sink, {});
+  MachineConfig config;
+  config.node.id = NodeId{1};
+  config.node.has_whims = true;
+  world.add_machine(config, [&](Env& env) {
+    random = &env.random;
+    return std::make_unique<Ticker>(env, seconds(10), ticks);
+  });
+  world.start(NodeId{1});
+  const auto choices = [&] {
+    int count = 0;
+    for (uint64_t stream = 0; stream < 1000; ++stream) count += random->buggify(stream) ? 1 : 0;
+    return count;
+  };
+  EXPECT_GT(choices(), 0);
+  world.heal();
+  EXPECT_EQ(choices(), 0);
+}
+
 TEST(FaultExecution, a_program_flushes_its_events_once_before_it_crashes) {
   struct Watched final : Program {
     explicit Watched(int& count) : flushes(count) {}

@@ -11,3 +11,4 @@ faultline_test(
 faultline_test(request_errors_test SRCS request_errors_test.cc DEPS faultline_scenarios LABELS sim)
 faultline_test(episodes_test SRCS episodes_test.cc DEPS faultline_scenarios LABELS sim)
 faultline_test(harm_test SRCS harm_test.cc DEPS faultline_scenarios LABELS sim)
+faultline_test(regressions_test SRCS regressions_test.cc DEPS faultline_scenarios LABELS sim)
