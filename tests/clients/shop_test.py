@@ -104,5 +104,6 @@ class Shop(unittest.TestCase):
 
 if __name__ == "__main__":
     if not (BUILD / "clients").is_dir():
+        print("skipped: the clients are missing; ./dev clients installs them")
         sys.exit(77)
     unittest.main(verbosity=2)

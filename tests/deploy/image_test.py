@@ -29,7 +29,7 @@ def emulated(root: str, *arguments: str) -> list[str]:
 def is_served(address: str) -> bool:
     """Writes records with kcat and reads them again."""
     if not shutil.which("kcat"):
-        print("kcat is missing, so that only the health check is tested; ./dev test installs it")
+        print("skipped 'kcat is missing, so only the health check is tested; ./dev test installs it'")
         return True
     kcat = ["kcat", "-b", address, "-t", "orders", "-p", "0"]
     subprocess.run([*kcat, "-P"], input=RECORDS, text=True, check=True, timeout=60)

@@ -31,16 +31,24 @@ def play(faultline):
     return {"fingerprint": json.loads(done.stdout)["fingerprint"], "inputs": inputs}
 
 
+def compare(now, then):
+    """Returns the exit code and the message. If inputs differ, another fingerprint says nothing about Faultline."""
+    if now["fingerprint"] == then["fingerprint"]:
+        return 0, "the same run"
+    if differing := sorted({name for name, _ in now["inputs"].items() ^ then["inputs"].items()}):
+        return 77, "skipped: the stored run had other inputs: " + ", ".join(differing)
+    return 1, "The same inputs give another run. If your change explains that, store the new run with --write, and say so in the commit."
+
+
 def main():
     now = play(sys.argv[1])
     if "--write" in sys.argv:
         STORED.write_text(json.dumps(now, indent=0, sort_keys=True) + "\n", encoding="utf-8")
-    then = json.loads(STORED.read_text(encoding="utf-8"))
-    differing = sorted({name for name, _ in now["inputs"].items() ^ then["inputs"].items()})
-    is_same = now["fingerprint"] == then["fingerprint"]
-    print("the same run" if is_same else "another run", "with other inputs: " + ", ".join(differing) if differing else "with the same inputs")
-    if not is_same and not differing:
-        sys.exit("If your change explains that, store the new run with --write, and say so in the commit.")
+    changed = {**now, "fingerprint": "0"}
+    assert [compare(now, then)[0] for then in (now, changed, {**changed, "inputs": {}})] == [0, 1, 77]
+    code, message = compare(now, json.loads(STORED.read_text(encoding="utf-8")))
+    print(message)
+    sys.exit(code)
 
 
 if __name__ == "__main__":
