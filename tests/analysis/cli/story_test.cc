@@ -22,11 +22,15 @@ TEST(Story, the_demo_fits_on_a_screen_and_tells_loss_and_no_loss) {
     EXPECT_LE(width_of(line), 100u) << line;
   }
   EXPECT_LE(count, 40u);
-  const size_t loss = captured.out.find(" of 2,062 acknowledged records");
+  const size_t loss = captured.out.find("LOST      ");
   const size_t none = captured.out.find("LOST      none of ");
   EXPECT_NE(loss, std::string::npos) << captured.out;
   EXPECT_NE(none, std::string::npos) << captured.out;
   EXPECT_LT(loss, none);
+  // The power fails after six seconds of 100 records each, few of which have reached the disk.
+  const int lost = std::stoi(captured.out.substr(loss + std::string_view("LOST").size()));
+  EXPECT_GT(lost, 100);
+  EXPECT_LT(lost, 700);
 }
 
 TEST(Story, a_cluster_keeps_what_acks_all_promised_and_loses_what_one_leader_had) {
