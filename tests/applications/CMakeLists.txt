@@ -29,11 +29,12 @@ set_tests_properties(libraries.Kafka PROPERTIES LABELS "clients;other-registries
 add_test(NAME applications.measured COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/measured_test.py"
          $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients")
 set_tests_properties(applications.measured PROPERTIES LABELS clients TIMEOUT 600 COST 60)
-foreach(part Runs Relays Others)
+foreach(part Runs Relays Correct Others)
   add_test(NAME applications.review.${part} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/review_test.py"
            $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients" ${part})
   set_tests_properties(applications.review.${part} PROPERTIES LABELS clients TIMEOUT 900 COST 60)
 endforeach()
+set_tests_properties(applications.review.Correct PROPERTIES LABELS "clients;repetitions")
 set_tests_properties(applications.review.Others PROPERTIES LABELS "clients;other-registries")
 add_test(NAME applications.hunt COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/hunt_test.py")
 set_tests_properties(applications.hunt PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/analysis/python")

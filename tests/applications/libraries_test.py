@@ -17,6 +17,10 @@ import unittest
 import witness
 from witness import FAILURES, LIBRARIES, fault, scenario
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from repetitions import REPEATS_ALL, some
+
 FAULTLINE, CLIENTS = os.path.abspath(sys.argv.pop(1)), pathlib.Path(sys.argv.pop(1)).absolute()
 TABLE = pathlib.Path(__file__).resolve().parents[2] / "model/stalls/libraries.cc"
 os.environ["PATH"] = f"{CLIENTS}/newest/bin:{os.environ['PATH']}"
@@ -56,7 +60,7 @@ class Witnesses(Case):
         self.assertGreater(self.agrees(FAILURES["a consumer is killed"], "librdkafka")[1]["reads"], 40)
 
     def test_drawn_runs(self):
-        for seed in (1, 2):
+        for seed in some((1, 2), every=2):
             self.agrees(witness.drawn(seed), "librdkafka", f"--seed={seed}")
 
     def test_a_driver_counts_the_records_that_expire_in_its_library(self):
@@ -82,7 +86,7 @@ class Drivers(Case):
             {"id": "etl", "type": "processor", "topic": "orders", "to": "invoices", "abort_every": 4, "config": {"group.id": "etl", **careful}},
             {"id": "books", "type": "consumer", "topic": "invoices", "record_time": "1ms", "config": careful}]
         played["cluster"]["config"]["transaction.state.log.num.partitions"] = 3
-        for library in LIBRARIES:
+        for library in LIBRARIES if REPEATS_ALL else ["librdkafka"]:
             with self.subTest(library):
                 _, text = self.call("run", played, "--clients", library, "--app-output", "printed.txt")
                 self.assertRegex(text, "PROMISES kept")

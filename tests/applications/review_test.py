@@ -2,7 +2,7 @@
 """Goal: inputs are followed to their results, and `review --app` tells a correct service from a careless one.
 Method: the programs in reviewed/, and an auditor that only reads the topics.
 
-Usage: review_test.py FAULTLINE CLIENTS_DIRECTORY Runs|Relays|Others
+Usage: review_test.py FAULTLINE CLIENTS_DIRECTORY Runs|Relays|Correct|Others
 """
 import json
 import os
@@ -140,6 +140,8 @@ class Relays(InFolder):
         self.assertEqual(("11", "2"), (suite.get("tests"), suite.get("skipped")))
         self.assertIn(f"| five writes are refused | 162 | {rows['refused-writes']['dropped']} |", (self.folder / "review.md").read_text(encoding="utf-8"))
 
+
+class Correct(InFolder):
     def test_a_correct_relay_only_repeats(self):
         result, rows = self.review(0, "service.py localhost", "--check", AUDIT)
         self.assert_audited(rows)

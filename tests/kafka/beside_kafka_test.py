@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The comparison with Apache Kafka itself: each kind of difference between two outcomes must be reported."""
 import argparse
+import contextlib
+import io
 import json
 import os
 import pathlib
-import subprocess
 import sys
 import tempfile
 import unittest
@@ -14,6 +15,10 @@ from unittest import mock
 import beside_kafka as beside
 import beside_review
 import beside_shipped as shipped
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from repetitions import REPEATS_ALL
 
 FAULTLINE = os.environ.get("FAULTLINE", str(beside.ROOT / "build" / "dev" / "bin" / "faultline"))
 
@@ -166,11 +171,14 @@ class WithTheSimulator(unittest.TestCase):
     """Plays Faultline's broker against the stored outcomes of Kafka."""
 
     def test_the_comparison_fails_if_a_rule_is_switched(self) -> None:
-        command = [sys.executable, "-B", beside.__file__, FAULTLINE, "--only", "first-light", "--replay", "none", "--check"]
+        command = [beside.__file__, FAULTLINE, "--only", "first-light", "--replay", "none", "--check"]
         for words, code, row in (([], 0, "agree|too noisy"), (["--set", 'rules_on=["restart_alone_at_once"]'], 1, "differ .* writes")):
-            done = subprocess.run([*command, *words], capture_output=True, text=True, check=False)
-            self.assertEqual(code, done.returncode, done.stderr)
-            self.assertRegex(done.stderr, rf"first-light \| ({row})")
+            if code == 0 and not REPEATS_ALL:  # only the full range of seeds must contain Kafka's outcome
+                continue
+            with mock.patch.object(shipped, "SEEDS", shipped.SEEDS if REPEATS_ALL else 4), mock.patch("sys.argv", [*command, *words]), \
+                    contextlib.redirect_stderr(io.StringIO()) as printed:
+                self.assertEqual(code, beside.main(), printed.getvalue())
+            self.assertRegex(printed.getvalue(), rf"first-light \| ({row})")
 
     def test_derived_failures_have_the_form_of_those_that_review_writes(self) -> None:
         written = json.loads(beside_review.scenarios(FAULTLINE)["rack-loss"])

@@ -9,6 +9,10 @@ import sys
 import tempfile
 import unittest
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+
+from repetitions import some
+
 FAULTLINE = os.path.abspath(sys.argv.pop(1))
 SHORT = """version: 1
 cluster: {brokers: 2}
@@ -34,9 +38,10 @@ class FirstHour(unittest.TestCase):
         for name in names:
             with self.subTest(name):
                 faultline("init", "my.yaml", "--template", name, "--force")
-                done = faultline("run", "my.yaml")
-                self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
-                self.assertIn("Apache Kafka 4.4", done.stdout)
+                if name in some(names, every=len(names)):  # cli.traffic.Templates runs all of them, too
+                    done = faultline("run", "my.yaml")
+                    self.assertEqual((done.returncode, done.stderr), (0, ""), done.stdout)
+                    self.assertIn("Apache Kafka 4.4", done.stdout)
                 with open("my.yaml", encoding="utf-8") as file:
                     self.assertEqual(canonical(file.read()), canonical(faultline("init", "--template", name).stdout))
 

@@ -13,6 +13,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parents[1] / "support"))
 
 from recount import recount
+from repetitions import some
 
 FAULTLINE = os.path.abspath(sys.argv.pop(1))
 
@@ -195,7 +196,7 @@ class Bystanders(unittest.TestCase):
         files = [file for file in HERE.parents[2].glob("scenarios/museum/*-found.json") if '"violated"' in file.read_text(encoding="utf-8")]
         self.assertGreater(len(files), 40)
         # A bystander changes timing and placement, so the bug may need another seed, or its hunt.
-        self.assertEqual([], [file.name for file in files if not is_broken_beside_bystanders(file)
+        self.assertEqual([], [file.name for file in some(sorted(files), every=8) if not is_broken_beside_bystanders(file)
                               and not is_broken_beside_bystanders(str(file).replace("-found.", "-hunt."))])
 
 

@@ -16,6 +16,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(TESTS / "support"))
 from new_topic import create_topic
 from real_broker import Broker
+from repetitions import some
 
 FAULTLINE, BROKER = sys.argv.pop(1), sys.argv.pop(1)
 Scenario = dict[str, Any]
@@ -70,7 +71,7 @@ class OneCluster(unittest.TestCase):
         return dict(json.loads(answer["scenario"]))
 
     def test_deployment_files(self) -> None:
-        for sample in sorted((TESTS / "analysis/review/deployments").iterdir()):
+        for sample in some(sorted((TESTS / "analysis/review/deployments").iterdir()), every=5):
             with self.subTest(sample.name):
                 reviewed = self.review(sample)
                 played = self.play(self.folder / "1.json")

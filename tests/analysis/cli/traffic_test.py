@@ -10,9 +10,10 @@ import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "bench"))
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[2] / folder) for folder in ("bench", "support")]
 
 import traffic_bench
+from repetitions import REPEATS_ALL
 
 FAULTLINE = os.path.abspath(sys.argv.pop(1))
 # 1 MB a second
@@ -204,7 +205,8 @@ class Templates(Case):
                 played = subprocess.check_output([FAULTLINE, "init", "--template", name], text=True)
                 run = self.play(played)
                 self.assertNotIn("unexplained", [stall["cause"] for stall in run["stalls"]])
-                self.assert_advice_helps(played, run)
+                if REPEATS_ALL or name == "broker-dies":  # `run` has played each try itself
+                    self.assert_advice_helps(played, run)
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@
 #include "analysis/search/outcome.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/support/places.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::search {
 namespace {
@@ -33,15 +34,17 @@ scenarios::Scenario shipped(const std::string& name) {
 TEST_P(ClusterScenario, reaches_elections_truncations_and_changes_of_the_isr) {
   const scenarios::Scenario scenario = shipped(GetParam());
   std::map<std::string, uint64_t> reached;
+  const auto marks = {"cluster: another broker leads a partition",
+                      "cluster: a follower cut its log", "cluster: in-sync replicas became fewer",
+                      "cluster: in-sync replicas became more"};
+  const auto is_common = [&](const char* mark) { return reached[mark] * 10 >= kSeeds; };
   for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    if (!repeats_all() && std::ranges::all_of(marks, is_common)) break;
     const Played played = play(scenario, seed, {});
     EXPECT_TRUE(played.outcome.is_expected) << seed << ": " << played.outcome.signature;
     for (const std::string& mark : played.outcome.marks) ++reached[mark];
   }
-  for (const char* mark :
-       {"cluster: another broker leads a partition", "cluster: a follower cut its log",
-        "cluster: in-sync replicas became fewer", "cluster: in-sync replicas became more"})
-    EXPECT_GE(reached[mark] * 10, kSeeds) << mark;
+  for (const char* mark : marks) EXPECT_TRUE(is_common(mark)) << mark;
 }
 
 INSTANTIATE_TEST_SUITE_P(, ClusterScenario,

@@ -16,12 +16,13 @@
 #include "tests/broker/wire/message_samples.h"
 #include "tests/broker/wire/oracle/value.h"
 #include "tests/support/places.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::wire {
 namespace {
 
-constexpr int kInstances = 1000;  // per message, version and direction
-constexpr int kPrinted = 50;      // of these, also compared as JSON
+int instances() { return repeats_all() ? 1000 : 200; }  // per message, version and direction
+constexpr int kPrinted = 50;                            // of these, also compared as JSON
 
 class Differential : public testing::Test {
  protected:
@@ -122,7 +123,7 @@ TEST_F(Differential, kafkas_random_messages_survive_us) {
     const oracle::Message kafka = definition(message);
     oracle::Chance chance(std::hash<std::string_view>{}(message.spec.name));
     for (int version = message.spec.min; version <= message.spec.max; ++version) {
-      for (int i = 0; i < kInstances; ++i) {
+      for (int i = 0; i < instances(); ++i) {
         const oracle::Value value = oracle::random_value(kafka, version, chance);
         const std::string bytes = oracle::encode(kafka, version, value);
         const Slice slice = Slice::copy_of(bytes);
@@ -145,7 +146,7 @@ TEST_F(Differential, our_random_messages_survive_kafkas_definitions) {
     const oracle::Message kafka = definition(message);
     for (int version = message.spec.min; version <= message.spec.max; ++version) {
       Draws draws(1, stream_id(message.spec.name), static_cast<uint64_t>(version));
-      for (int i = 0; i < kInstances; ++i) {
+      for (int i = 0; i < instances(); ++i) {
         auto ours = sample(message, version, draws);
         ASSERT_TRUE(ours) << message.spec.name << " version " << version;
         const std::string bytes(ours->text());

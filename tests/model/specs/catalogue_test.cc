@@ -7,6 +7,7 @@
 #include "model/explore/liveness.h"
 #include "model/specs/entries.h"
 #include "tests/model/specs/recorded.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::model {
 namespace {
@@ -49,6 +50,7 @@ TEST(CatalogueTest, each_variant_violates_what_is_said_of_it) {
     for (const VariantInfo& variant : entry.variants) {
       const auto space = made(entry, variant.name, {});
       if (variant.violates.empty()) {
+        if (!repeats_all()) continue;  // the tests of each model also search its sound variants
         const bool symmetry = !space->info().symmetry.empty();
         EXPECT_EQ(search_breadth_first(*space, {.symmetry = symmetry}).verdict, Verdict::kHeld)
             << entry.name << " " << variant.name;

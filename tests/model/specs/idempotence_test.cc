@@ -34,12 +34,16 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(Recorded{"idempotence", "as-served", "P=2,E=2,N=1", false, 132'096, 20, "", 0},
                     Recorded{"idempotence", "as-served", kSentTwice, false, 244'124, 18, "", 0},
                     Recorded{"idempotence", "as-served", kSentTwice, true, 122'067, 18, "", 0},
-                    Recorded{"idempotence", "as-served", kFour, true, 1'733'456, 21, "", 0},
                     Recorded{"idempotence", "b70-appends-duplicates", kFour, true, 0, 0,
                              "AppearsOnce", 3},
                     Recorded{"idempotence", "b75-window-outlives-epoch", kFour, true, 0, 0,
                              "TakesWhatIsNext", 9}),
     test_name);
+
+INSTANTIATE_TEST_SUITE_P(DISABLED_four_batches, IdempotenceTest,
+                         testing::Values(Recorded{"idempotence", "as-served", kFour, true,
+                                                  1'733'456, 21, "", 0}),
+                         test_name);
 
 // Takes about 80 CPU seconds and 1 GiB: --gtest_also_run_disabled_tests
 // --gtest_filter='*five_batches*'.

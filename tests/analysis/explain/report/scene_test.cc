@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "tests/analysis/explain/report/recorded.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::report {
 namespace {
@@ -113,7 +114,7 @@ TEST(Scene, a_dead_process_leaves_all_that_it_had_written) {
 
 TEST(Scene, the_platter_never_reaches_behind_the_log_and_no_sound_log_lies_about_it) {
   for (const char* file : {"fsync-gate.json", "torn-tail.json", "flush-every-message.json"}) {
-    for (uint64_t seed = 1; seed <= 3; ++seed) {
+    for (uint64_t seed = 1; seed <= (repeats_all() ? 3 : 1); ++seed) {
       for (const LogChart& chart : scene_of(record(scenario_file(file), seed)).logs) {
         EXPECT_EQ(first_lie(chart), -1) << file << " seed " << seed << ": " << chart.topic;
         for (const StepLine::Point& point : chart.platter.points()) {

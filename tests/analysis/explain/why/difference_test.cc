@@ -18,6 +18,7 @@
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/support/places.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::why {
 namespace {
@@ -88,7 +89,8 @@ class ABrokerWithoutABug : public testing::TestWithParam<std::string> {};
 TEST_P(ABrokerWithoutABug, takes_no_wrong_decision) {
   const char* const wanted = std::getenv("CAMPAIGN_SEEDS");
   // In seeds 3 and 10 of late-requests, a member never learns that it must release a partition.
-  const uint64_t usual = GetParam() == "late-requests" ? 10 : 2;
+  const uint64_t all = GetParam() == "late-requests" ? 10 : 2;
+  const uint64_t usual = repeats_all() ? all : all / 2;
   const uint64_t seeds = wanted != nullptr ? std::strtoull(wanted, nullptr, 10) : usual;
   const scenarios::Scenario scenario = scenario_in(GetParam() + ".json");
   for (uint64_t seed = 1; seed <= seeds; ++seed) {

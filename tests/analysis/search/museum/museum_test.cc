@@ -8,6 +8,7 @@
 
 #include "analysis/search/museum/tour.h"
 #include "scenarios/harness/run/simulation.h"
+#include "tests/support/repetitions.h"
 
 namespace faultline::museum {
 namespace {
@@ -30,6 +31,9 @@ class Museum : public testing::TestWithParam<Entry> {};
 TEST_P(Museum, the_hunt_finds_it_without_a_schedule_by_hand) {
   const Scenario hunt = exhibit(GetParam(), Exhibit::kHunt);
   EXPECT_TRUE(hunt.faults.timeline.empty());
+  // The seed that once found the bug often still does, which saves the search.
+  const uint64_t known = exhibit(GetParam(), Exhibit::kFound).seed;
+  if (known > 1 && known <= kSeedsMax && shows(GetParam(), hunt, known)) return;
   uint64_t seed = 1;
   while (seed <= kSeedsMax && !shows(GetParam(), hunt, seed)) ++seed;
   EXPECT_LE(seed, kSeedsMax) << "not found by " << GetParam().property;
@@ -61,8 +65,9 @@ TEST_P(Museum, the_twin_holds_with_the_same_faults) {
 TEST_P(Museum, with_the_rule_on_the_hunt_finds_nothing) {
   const bool is_cluster = exhibit(GetParam(), Exhibit::kHunt).cluster.brokers.size() > 1;
   const uint64_t seeds = is_cluster ? 4 : 10;  // clusters take longer
-  const CleanRuns clean = run_clean(GetParam(), 1, seeds, {});
-  EXPECT_EQ(clean.runs, seeds);
+  const uint64_t played = repeats_all() ? seeds : 1;
+  const CleanRuns clean = run_clean(GetParam(), 1, played, {});
+  EXPECT_EQ(clean.runs, played);
   EXPECT_FALSE(clean.false_alarm.has_value()) << "seed " << *clean.false_alarm;
   EXPECT_LE(clean.unknown, seeds / 2);
 }
