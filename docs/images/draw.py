@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Draws three-brokers.svg, the picture at the top of README.md, from a run of three-brokers.json.
 
-Usage: draw.py FAULTLINE. The test golden.readme fails if a fresh run gives another picture.
+Usage: draw.py FAULTLINE. ./dev docs calls it, and a test fails if a fresh run gives another picture.
 """
 import json
 import subprocess

@@ -19,6 +19,10 @@ from typing import Any, NoReturn, cast
 
 from stock_programs import HERE, command
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
+
+from repetitions import REPEATS_ALL
+
 FAULTLINE, CLIENTS, CLIENT = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]), sys.argv[3]
 
 
@@ -70,14 +74,15 @@ class Application(unittest.TestCase):
     def test_it_gets_through_rough_days(self) -> None:
         # With seed 2 kafka-python's poll() raises an error because a broker refuses connections, which the program does not
         # handle.
-        told = check("--seeds", "3..6" if CLIENT == "kafka-python" else "2..5")
+        first = 3 if CLIENT == "kafka-python" else 2
+        told = check("--seeds", f"{first}..{first + 3 if REPEATS_ALL else first}")
         self.assertEqual(told.returncode, 0, told.stdout + told.stderr)
 
 
 @unittest.skipUnless(CLIENT == "kafka-python", "the manual has it with kafka-python")
 class Readme(unittest.TestCase):
     def test_its_program_of_a_newcomer_loses_what_it_says(self) -> None:
-        story = re.search(r"`orders.py`:\n\n((?:    .*\n|\n)+)[^`]+?\n    build/bin/faultline (run my.json --app .+)\n\n((?:    .+\n)+)",
+        story = re.search(r"`orders.py`:\n\n((?:    .*\n|\n)+)[^`]+?\n    build/bin/faultline (run my.json --app .+)\n\n```text\n((?s:.+?))```",
                           (HERE.parents[1] / "docs/applications.md").read_text(encoding="utf-8"))
         assert story
         program, command_line, output = (textwrap.dedent(each) for each in story.groups())

@@ -1,19 +1,14 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Generates the reference pages in docs/ from the help of the program. Without --write, it fails if one is outdated.
-
-    reference.py FAULTLINE [--write]
-"""
+"""Generates the reference pages in docs/ from the help of the program."""
 import re
 import subprocess
-import sys
 import textwrap
 from collections.abc import Iterator
 from pathlib import Path
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 COLUMNS = 200
-NOTICE = "<!-- Generated: python3 tests/golden/reference.py build/bin/faultline --write -->"
+NOTICE = "<!-- Generated: ./dev docs -->"
 # A row of `lint --keys`. A default that overflows its column ends where the sentence of the meaning begins.
 KEY_ROW = re.compile(r"(.{44}\S*) (.{20}\S*) (.{19} |.{20}.*?(?= [A-Z(])) (.*)")
 NAMED_ROW = re.compile(r"^  ([\w-]+) +(.+)$", re.MULTILINE)
@@ -112,16 +107,10 @@ def words(program: str) -> Iterator[str]:
             yield wrapped(f"- `{'`, `'.join(names)}`: {meaning.replace(': ', '. ', 1)}", 2)
 
 
-def check(program: str, write: bool) -> None:
-    """Exits if a page is outdated, unless `write` is set."""
-    for name, title, lines in (("commands.md", "Commands and exit codes", commands), ("scenario-keys.md", "Scenario keys", keys),
-                               ("words.md", "Words of the output", words)):
-        text = "\n".join([f"# {title}\n\n{NOTICE}\n", *lines(program), ""])
-        if write:
-            (DOCS / name).write_text(text, encoding="utf-8")
-        elif (DOCS / name).read_text(encoding="utf-8") != text:
-            sys.exit(f"docs/{name} differs from the help of the program; run python3 {__file__} {program} --write")
+PAGES = {"docs/commands.md": ("Commands and exit codes", commands), "docs/scenario-keys.md": ("Scenario keys", keys),
+         "docs/words.md": ("Words of the output", words)}
 
 
-if __name__ == "__main__":
-    check(sys.argv[1], "--write" in sys.argv)
+def page(program: str, name: str) -> str:
+    title, lines = PAGES[name]
+    return "\n".join([f"# {title}\n\n{NOTICE}\n", *lines(program), ""])
