@@ -2,7 +2,7 @@
 # Debian 12 with everything that building and testing need, for x86-64 and ARM.
 FROM debian:12
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends bash-completion ca-certificates ccache curl git less openssh-client procps sudo \
+  && apt-get install -y --no-install-recommends bash-completion ca-certificates curl git less openssh-client procps sudo \
   && useradd --create-home --shell /bin/bash developer \
   && echo 'developer ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/developer
 COPY dev /opt/faultline/

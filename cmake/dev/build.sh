@@ -9,7 +9,7 @@ configure() {
   [[ ${#fresh[@]} -eq 0 && $folder/build.ninja -nt CMakePresets.json ]] && return
   say "configuring $folder"
   rm -f "$folder/settings"
-  cmake --preset "$1" "${fresh[@]}" "${settings[@]}" --log-level=WARNING >/dev/null
+  cmake --preset "$1" "${fresh[@]}" "${settings[@]}" --log-level=WARNING >/dev/null || return
   echo "${settings[*]}" >"$folder/settings"
 }
 
@@ -42,7 +42,7 @@ needs() {
   compile dev ${*:+--target "$@"}
 }
 
-# check PRESET [ARGUMENT...]: runs ctest with these arguments, then lists the skipped tests with their reasons.
+# check PRESET [ARGUMENT...]: runs ctest with these arguments, then lists the slowest tests, and the skipped ones with their reasons.
 check() {
   local status=0 results=$PWD/build/$1/results.xml previous='' word
   rm -f "$results"
@@ -51,6 +51,7 @@ check() {
     [[ $previous != --output-junit ]] || results=$(cd "build/$1" && readlink -f "$word")
     previous=$word
   done
+  [[ ! -e $results || $1 != dev ]] || python3 -B cmake/choose/durations.py "$results"
   [[ ! -e $results ]] || python3 -B tests/support/skipped.py "$results" "${FAULTLINE_ALLOWED_SKIPS:-}" || status=$?
   return "$status"
 }
@@ -135,7 +136,7 @@ run_programs() {
 
 # Editors read build/sources/compile_commands.json. An image of a container has this script alone.
 run_setup() {
-  install clang-tidy-19 clangd-19 kcat
+  install ccache clang-tidy-19 clangd-19 kcat
   [[ ! -e CMakeLists.txt ]] || describe_sources
   [[ $(package_source) != conda-forge ]] ||
     say "for pip: PATH=\"\$PATH:$PWD/build/conda/bin\" CMAKE_ARGS='${toolchain[*]}' pip install ."

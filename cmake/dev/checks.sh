@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-# shellcheck shell=bash disable=SC2154  # the variables of ./dev
+# shellcheck shell=bash disable=SC2086,SC2154  # lists of words, and the variables of ./dev
 # Runs tests, linters and benchmarks.
 
-run_test() {
+# Other commands run the tests with these labels.
+other_labels='other-registries|lessons|headers|browser'
+slow_labels="$other_labels|repetitions"
+
+install_for_tests() {
   install
   install_if_possible kcat redis-tools
   # Debian's redis-server is this link, and a service.
@@ -11,11 +15,66 @@ run_test() {
   install_renderers
   install_clients
   environment_of tests/python/requirements.txt python
-  compile dev
+}
+
+# choose ARGUMENT...: runs cmake/choose/choose.py, after the lists of tests have been brought up to date.
+choose() {
+  configure dev >&2 || return
+  cmake --build build/dev --target build.ninja >build/dev/configure.log 2>&1 || { cat build/dev/configure.log >&2; return 1; }
+  python3 -B cmake/choose/choose.py "$@"
+}
+
+# quick_check [COMMIT]: lints and tests the files that differ from the commit, or from main.
+quick_check() {
+  local base targets numbers tidy status=0 plan=build/dev/plan
+  if [[ -n $1 ]]; then
+    base=$(git rev-parse --quiet --verify "$1^{commit}") || die "test --since $1: there is no such commit"
+  else
+    base=$(git merge-base HEAD main 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null || git rev-parse HEAD)
+  fi
+  install_for_tests
+  install_if_possible clang-tidy-19
+  mkdir -p $plan
+  { git diff -z --name-only --no-renames "$base"; git ls-files -z --others --exclude-standard; } | tr '\0' '\n' >$plan/changed
+  say "files that differ from ${base:0:8}: $(wc -l <$plan/changed)"
+  targets=$(choose quick "$slow_labels" <$plan/changed)
+  # After a small edit, the compiler needs only one core.
+  tidy_files $plan/changed --since "$base" --minutes 0.5 >$plan/tidy.log 2>&1 &
+  tidy=$!
+  compile dev --target $targets
+  numbers=$(choose numbers)
+  FAULTLINE_LINT_FILES=$PWD/$plan/changed check dev --parallel $((2 * $(nproc))) --progress --no-label-summary -I "$numbers" || status=$?
+  wait $tidy || status=$?
+  cat $plan/tidy.log $plan/left-out
+  [[ -s $plan/changed ]] || echo "No file has changed. To check the last commit: ./dev test --quick --since HEAD~"
+  [[ $status -eq 0 ]] || die "the quick check has failed"
+  say "the quick check has passed, in $SECONDS s"
+}
+
+run_test() {
+  if [[ " $* " =~ \ --(quick|since) ]]; then
+    [[ $* =~ ^--quick(\ --since[\ =]([^ ]+))?$ ]] || die "usage: ./dev test --quick [--since COMMIT]; to choose tests yourself, omit --quick"
+    quick_check "${BASH_REMATCH[2]}"
+    return
+  fi
+  install_for_tests
+  # ctest has a failing placeholder for each test program that is not built.
+  local targets selection=(--label-exclude "$slow_labels" -E '_NOT_BUILT$' "$@")
+  targets=$(choose targets "${selection[@]}")
+  [[ -z $targets ]] || compile dev --target $targets
   # Tests that compute all the time count twice, see faultline_test().
-  check dev --parallel $((2 * $(nproc))) --label-exclude 'other-registries|lessons|headers|browser' "$@"
+  check dev --parallel $((2 * $(nproc))) "${selection[@]}"
   [[ $# -gt 0 ]] || echo "Left to other commands, because they are slow: clients from npm, Go and Maven (./dev clients), notebooks
-  (./dev lessons check), pages (./dev browser), and each header by itself (./dev lint)."
+  (./dev lessons check), pages (./dev browser), each header by itself (./dev lint), and further seeds (./dev repetitions)."
+}
+
+run_repetitions() {
+  local targets numbers
+  install_for_tests
+  targets=$(choose repetitions "$other_labels")
+  compile dev --target $targets
+  numbers=$(choose numbers)
+  FAULTLINE_REPETITIONS=all check dev --parallel $((2 * $(nproc))) -I "$numbers"
 }
 
 # `check` runs each lesson with right and with wrong answers; what else there is: notebooks/lessons/__main__.py.
@@ -35,7 +94,7 @@ run_lessons() {
 run_clients() {
   if [[ ${1:-} == --full ]]; then
     shift
-    build_earlier_broker 30943cf2
+    run_earlier 30943cf2 faultline-broker
     install_jars Flink tests/clients/engines/flink.pom.xml flink
     install_jars Spark tests/clients/engines/spark.pom.xml spark
   fi
@@ -44,7 +103,7 @@ run_clients() {
   if [[ ! -d build/clients/dotnet && $(uname -m) == x86_64 ]] && command -v micromamba >/dev/null; then
     micromamba create -q -y -p "$PWD/build/clients/dotnet" -c conda-forge dotnet
   fi
-  unpack_packages clients/rsyslog rsyslog rsyslog-kafka libestr0 libfastjson4  # librdkafka comes with kcat
+  install_rsyslog
   install_clients
   npm_ci tests/clients/kafkajs build/clients/kafkajs
   npm_ci tests/clients/jest build/clients/jest
@@ -58,6 +117,27 @@ run_clients() {
   check dev --parallel 2 -L clients "$@" || status=$?
   [[ ! -d build/clients/results ]] || python3 -B tests/clients/table.py build/clients || status=1
   return "$status"
+}
+
+run_docs() {
+  needs faultline faultline-broker
+  if [[ " $* " != *" --check "* ]]; then
+    install_clients
+    install_rsyslog
+    [[ -d build/clients/connect ]] || ./dev kafka
+  fi
+  python3 -B tests/golden/manual.py build/dev/bin/faultline "$@"
+}
+
+# Installing the package would start a service, so a script in build/tools runs the unpacked program.
+install_rsyslog() {
+  install_if_possible kcat  # for librdkafka
+  unpack_packages clients/rsyslog rsyslog rsyslog-kafka libestr0 libfastjson4
+  local root=$PWD/build/clients/rsyslog/usr
+  local libraries=$root/lib/x86_64-linux-gnu
+  mkdir -p build/tools
+  printf '#!/bin/sh\nLD_LIBRARY_PATH=%q exec %q -M %q -i /tmp/pid "$@"\n' "$libraries" "$root/sbin/rsyslogd" "$libraries/rsyslog" >build/tools/rsyslogd
+  chmod +x build/tools/rsyslogd
 }
 
 run_browser() {
@@ -82,16 +162,27 @@ run_lint() {
     sed -E '/^[0-9]+ warnings? generated|^clang-tidy-19 |^$/d'
 }
 
+# tidy_files LIST [ARGUMENT...]: runs the linters and type checkers for the languages of the listed files.
+tidy_files() {
+  local page
+  environment_of tests/lint/requirements.txt lint
+  if grep -qE '\.(py|ipynb|toml)$' "$1"; then
+    build/lint/bin/ruff check .
+    build/lint/bin/mypy
+  fi
+  if grep -qE '^analysis/web/.*\.(tsx?|m?js|json)$' "$1"; then
+    npm_ci analysis/web/viewer build/viewer
+    for page in viewer playground planner; do node build/viewer/node_modules/typescript/bin/tsc -p analysis/web/$page; done
+  fi
+  if grep -qE '\.(cc|h)$' "$1"; then describe_sources; fi
+  python3 -B tests/lint/tidy.py build/sources build/lint/bin/ruff "${@:2}"
+}
+
 run_tidy() {
   install clang-tidy-19
-  environment_of tests/lint/requirements.txt lint
-  build/lint/bin/ruff check .
-  build/lint/bin/mypy
-  npm_ci analysis/web/viewer build/viewer
-  local page
-  for page in viewer playground planner; do node build/viewer/node_modules/typescript/bin/tsc -p analysis/web/$page; done
-  describe_sources
-  python3 -B tests/lint/tidy.py build/sources build/lint/bin/ruff "$@"
+  mkdir -p build
+  git ls-files >build/all-files
+  tidy_files build/all-files "$@"
 }
 
 run_sanitize() {
@@ -125,7 +216,7 @@ run_fuzz() {
 
 run_mutants() {
   install
-  if [[ ${1:-} == --everywhere || ${1:-} == --patches || ${1:-} == --unpatched ]]; then
+  if [[ ${1:-} == --everywhere || ${1:-} == --patches || ${1:-} == --unpatched || ${1:-} == --fixes ]]; then
     compile dev --target faultline
     exec "tests/mutants/${1#--}.py" "${@:2}"
   fi

@@ -150,16 +150,25 @@ run_kafka() {
   say "Apache Kafka is in build/clients/$folder; for example: build/bin/faultline run scenarios/rolling-restart.json --brokers $name"
 }
 
-# Builds the broker of an earlier commit, once: clusters are upgraded from it.
-build_earlier_broker() {
-  local target=build/clients/releases/$1
-  [[ -x $target/faultline-broker ]] && return
-  git cat-file -e "$1^{commit}" 2>/dev/null || die "commit $1 is missing; fetch the whole history: git fetch --unshallow"
-  say "building the broker of $1 in $target; this takes some minutes, once"
-  rm -rf "$target"
-  mkdir -p "$target/source"
-  git archive "$1" | tar -x -C "$target/source"
-  (cd "$target/source" && cmake --preset demo --log-level=WARNING >/dev/null && cmake --build --preset demo --target faultline-broker)
-  mv "$target/source/build/demo/bin/faultline-broker" "$target/"
-  rm -rf "$target/source"
+# Builds the programs of an earlier commit, once for all checkouts: run_earlier COMMIT [PROGRAM...]
+run_earlier() {
+  [[ $# -gt 0 ]] || die "usage: ./dev earlier COMMIT [PROGRAM...]"
+  local commit kept program programs=("${@:2}")
+  [[ $# -gt 1 ]] || programs=(faultline faultline-broker)
+  commit=$(git rev-parse --quiet --verify "$1^{commit}") || die "this clone has no commit $1; if it is shallow: git fetch --unshallow"
+  commit=${commit:0:8}
+  kept=${XDG_CACHE_HOME:-$HOME/.cache}/faultline-earlier/$commit
+  mkdir -p "$kept" build/earlier
+  for program in "${programs[@]}"; do
+    [[ ! -x $kept/$program ]] || continue
+    install
+    say "building $program of $commit; this takes some minutes, once"
+    [[ -d $kept/source ]] || git clone --quiet --no-checkout . "$kept/source"
+    git -C "$kept/source" checkout --quiet --detach "$commit"
+    (cd "$kept/source" && cmake --preset release "${toolchain[@]}" --log-level=WARNING >/dev/null && cmake --build --preset release --target "$program")
+    mv "$kept/source/build/release/bin/$program" "$kept/"
+  done
+  rm -rf "$kept/source"
+  ln -sfn "$kept" "build/earlier/$commit"
+  say "build/earlier/$commit has ${programs[*]}"
 }

@@ -85,8 +85,7 @@ class Heavy(Case):
 
     @unittest.skipUnless(RSYSLOG.exists(), "needs Debian's rsyslog and rsyslog-kafka; ./dev clients unpacks them")
     def test_rsyslog_relays_after_a_kill(self) -> None:
-        libraries = RSYSLOG / "lib/x86_64-linux-gnu"
-        command = f"LD_LIBRARY_PATH={libraries} {RSYSLOG}/sbin/rsyslogd -M {libraries}/rsyslog -i /tmp/pid -n -f relay.conf"
+        command = f"{RSYSLOG.parents[2]}/tools/rsyslogd -n -f relay.conf"
         kill = [{"at": "10s", "kind": "kill", "node": "relay", "restart_after": "1s"}]
         felt = account("--app", f"relay={command}", "--set", f"faults.timeline={json.dumps(kill)}")
         self.assertGreater(felt["web"]["acked"], 250)

@@ -15,7 +15,7 @@ from real_cluster import Cluster
 
 EARLIER = "30943cf2"
 CLIENTS = os.path.dirname(os.path.dirname(os.environ["FAULTLINE_CLIENT_RESULTS"]))
-PROGRAMS = {"earlier": os.path.join(CLIENTS, "releases", EARLIER, "faultline-broker"), "present": os.environ["FAULTLINE_BROKER"]}
+PROGRAMS = {"earlier": os.path.join(os.path.dirname(CLIENTS), "earlier", EARLIER, "faultline-broker"), "present": os.environ["FAULTLINE_BROKER"]}
 # The first broker goes back once, before the others follow.
 STEPS = ((0, "present"), (0, "earlier"), (0, "present"), (1, "present"), (2, "present"))
 

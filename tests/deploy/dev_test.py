@@ -62,7 +62,7 @@ class Dev(unittest.TestCase):
                 "demmo": "demo", "demo clutser": "cluster", "demo --sed 3": "--seed", "bench kernl": "kernel",
                 "determinism first-lihgt": "first-light", "mutants --evrywhere": "--everywhere", "lessons chekc": "check",
                 "judges --flul": "--full", "kafka --versoin 4.0.0": "--version", "hunt --sedes 1..3": "--seeds",
-                "clients --fulll": "--full", "test --parralel 2": "--parallel"}.items():
+                "clients --fulll": "--full", "test --parralel 2": "--parallel", "test --quikc": "--quick"}.items():
             with self.subTest(arguments):
                 told = self.dev(*arguments.split())
                 self.assertIn(f"did you mean {meant}?", told)

@@ -4,7 +4,7 @@ import os
 import re
 from collections.abc import Iterator
 
-from source import files, line_of
+from source import files, line_of, linted
 
 _COMMENT = re.compile(r"(?m)(?:^[ \t]*//.*\n?)+|[ \t]//.*")  # lines that belong together, or one behind code
 _CODE = re.compile(r"(?s)```.*?```|`[^`\n]*`|(?m:^    .*$)")
@@ -42,5 +42,5 @@ def check_tree(root: str) -> Iterator[tuple[str, int, str]]:
             if name.endswith(".md"):
                 with open(os.path.join(root, folder, name), encoding="utf-8") as file:
                     texts[os.path.join(folder, name)] = file.read()
-    for path, text in texts.items():
+    for path, text in linted(texts.items()):
         yield from ((path, line, message) for line, message in check(path, text))

@@ -4,7 +4,7 @@ import re
 import shutil
 import subprocess
 
-from source import files
+from source import files, linted
 
 SKIPPED = 77
 _TOOL = "clang-format-19"
@@ -14,7 +14,7 @@ def run(root):
     if shutil.which(_TOOL) is None:
         print(f"skipped: {_TOOL} is not installed (apt install {_TOOL})")
         return SKIPPED
-    paths = [path for path, _ in files(root)]
+    paths = [path for path, _ in linted(files(root))]
     if not paths:
         return 0
     done = subprocess.run([_TOOL, "--dry-run", *paths], cwd=root, check=False, capture_output=True, text=True)

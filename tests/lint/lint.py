@@ -5,7 +5,7 @@ import importlib
 import os
 import sys
 
-from source import files
+from source import files, linted
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 PER_FILE = ("layers", "identifiers", "coroutines", "sizes", "openings", "event_types")
@@ -16,7 +16,8 @@ def findings(rule):
     if rule in ("documents", "english"):
         yield from module.check_tree(ROOT)
         return
-    for path, text in files(ROOT):
+    # event_types compares each file with another one, which may be the one that has changed.
+    for path, text in files(ROOT) if rule == "event_types" else linted(files(ROOT)):
         for line, message in module.check(path, text):
             yield path, line, message
         if rule == "sizes":

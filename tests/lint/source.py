@@ -26,6 +26,18 @@ def files(root, suffixes=CPP):
                         yield os.path.relpath(path, root), file.read()
 
 
+def linted(texts):
+    """Returns these pairs of path and text. If FAULTLINE_LINT_FILES names a list of changed files, returns only those, unless
+    the rules are among them."""
+    if "FAULTLINE_LINT_FILES" not in os.environ:
+        return texts
+    with open(os.environ["FAULTLINE_LINT_FILES"], encoding="utf-8") as file:
+        changed = set(file.read().splitlines())
+    if any(path.startswith(("tests/lint/", ".clang-format")) for path in changed):
+        return texts
+    return [(path, text) for path, text in texts if path in changed]
+
+
 def code_only(text):
     """Replaces comments, strings and character literals by blanks; line numbers stay the same."""
     def blank(match):

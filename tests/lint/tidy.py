@@ -9,6 +9,7 @@ import hashlib
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import time
@@ -45,13 +46,13 @@ def has_code(path: str, lines: set[int]) -> bool:
 
 
 def cpp_findings(build: str, path: str, lines: set[int], until: float) -> str | None:
-    """Returns the findings of clang-tidy in these lines, or None if the time is up."""
+    """Returns the findings of clang-tidy in these lines, or None if the time is up or clang-tidy is missing."""
     only = json.dumps([{"name": path, "lines": [[line, line] for line in sorted(lines)]}])
     inputs = b"".join((ROOT / name).read_bytes() for name in (path, ".clang-tidy", "tests/.clang-tidy"))
     passed = PASSED / hashlib.sha256(only.encode() + inputs).hexdigest()
     if passed.exists():
         return ""
-    if time.monotonic() > until:
+    if time.monotonic() > until or not shutil.which("clang-tidy-19"):
         return None
     run = subprocess.run(["clang-tidy-19", "-quiet", "-p", build, f"--line-filter={only}", "--extra-arg=-w", path], cwd=ROOT,
                          capture_output=True, text=True, check=False)
@@ -66,9 +67,10 @@ def main() -> int:
     parser.add_argument("build", help="folder with compile_commands.json")
     parser.add_argument("ruff", help="path of the program")
     parser.add_argument("--days", type=float, help="check only the lines of the last N days")
+    parser.add_argument("--since", metavar="COMMIT", help="check only the lines that were added after this commit")
     parser.add_argument("--minutes", type=float, default=8)
     options = parser.parse_args()
-    base = base_commit(options.days)
+    base = options.since or base_commit(options.days)
     added = added_lines(ROOT, base, "*.cc", "*.h", f":!{ONLY_FOR_WEBASSEMBLY}")
     added = {path: lines for path, lines in added.items() if has_code(path, lines)}
     recent = dict.fromkeys(git(ROOT, "log", "--format=", "--name-only", f"{base}..").splitlines())
@@ -81,7 +83,7 @@ def main() -> int:
     left_out = [path for path, result in zip(paths, results, strict=True) if result is None]
     print(*found, f"clang-tidy checked {len(paths) - len(left_out)} of {len(paths)} files; {len(found)} findings", sep="\n")
     if left_out:
-        print("left out, no time:", *left_out)
+        print("left out,", "no time:" if shutil.which("clang-tidy-19") else "clang-tidy-19 is not installed:", *left_out)
     return 1 if found else 0
 
 
