@@ -115,5 +115,6 @@ run_release() {
   git add --all
   git commit --quiet -m "release: $version"
   trap - EXIT
+  .ci/run --keep-passes HEAD~
   say "release $version has been tested and committed"
 }

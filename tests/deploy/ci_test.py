@@ -29,7 +29,7 @@ class Repository(unittest.TestCase):
 
     def write(self, name, text):
         path = self.tree / name
-        path.parent.mkdir(exist_ok=True)
+        path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text, encoding="utf-8")
         return path
 
@@ -85,6 +85,38 @@ class Stages(Repository):
         self.ci(stages, "needed", CODE="1")
         self.assertEqual(1, self.ci(stages, "--passed")[0], "it has failed since")
 
+    def unpassed(self, stages):
+        return set(re.findall(r"(?m)^(\S+) +last passed", self.ci(stages, "--passed")[2]))
+
+    def test_a_release_repeats_only_the_turns_whose_paths_or_command_have_changed(self):
+        stages = "fixed always true\nall-turns: dev\na 1 true\n  paths: one\n  paths: two\nb 1 true\n  paths: other\nrelease: a b"
+        for name, turns in {"action.yml": "", "one/a.cc": "a", "two/a.cc": "a", "other/b.cc": "b", "dev": "ab"}.items():
+            self.ci(stages)
+            self.write(name, "new")
+            self.assertEqual({"fixed", *turns}, self.unpassed(stages), name)
+            self.ci(stages, "fixed", *turns)
+            self.assertEqual(0, self.ci(stages, "--passed")[0], name)
+        self.assertEqual({"fixed", "b"}, self.unpassed(stages.replace("b 1 true", "b 1 true --more")))
+
+    def test_a_new_version_keeps_only_the_passes_of_the_commit_before(self):
+        stages = "fixed always true\nall-turns: version\na 1 true\n  paths: one\nb 1 true\n  paths: other"
+        self.ci(stages)
+        for name in ("other/b.cc", "version"):
+            self.write(name, "new")
+            self.commit()
+        self.assertEqual((0, []), self.ci(stages, "--keep-passes", "HEAD~")[:2])
+        self.assertEqual({"fixed", "b"}, self.unpassed(stages))
+
+    def test_the_turns_of_the_project_depend_on_what_they_build(self):
+        stages = re.sub(r"(?m)^(\S+ +\d+) .*", r"\1 true", (ROOT / ".ci/stages").read_text(encoding="utf-8"))
+        stages = re.sub(r"(?m)^\S+ +always .*", "", stages)
+        required = set(re.findall(r"release: (.*)", stages)[0].split())
+        for name, turns in {"action.yml": set(), "tests/broker/log/new": {"sanitize", "repetitions"}, "broker/new": required,
+                            "analysis/cli/new": required - {"sanitize"}}.items():
+            self.ci(stages, *required)
+            self.write(name, "new")
+            self.assertEqual(turns, self.unpassed(stages) & required, name)
+
     def test_a_pass_with_uncommitted_changes_does_not_count_for_the_commit(self):
         fix = self.write("fix.cc", "new")
         self.ci("a always true")
@@ -98,13 +130,14 @@ class Stages(Repository):
         self.commit()
         done = subprocess.run([dev, "release"], capture_output=True, text=True, check=False,
                               env={"PATH": os.environ["PATH"], "HOME": str(self.tree), "FAULTLINE_PACKAGES": "none"})
-        self.assertRegex(done.stderr, r"\.ci/run wheel .* pip sanitize determinism-wasm clients beside-kafka\n.*nothing was released\n$")
+        self.assertRegex(done.stderr, r"\.ci/run wheel .* pip sanitize repetitions determinism-wasm clients beside-kafka\n.*nothing was released\n$")
 
     def test_each_turn_of_the_project_has_paths_that_exist(self):
         stages = (ROOT / ".ci/stages").read_text(encoding="utf-8")
         paths = dict(re.findall(r"(?m)^(\S+) +\d+ .*\n  paths: (.*)", stages))
         self.assertEqual([*re.findall(r"(?m)^(\S+) +always", stages), *paths], self.ci(stages, "--list")[2].split())
-        self.assertEqual([], [path for path in set(" ".join(paths.values()).split()) if not git(ROOT, "ls-files", "--", path)])
+        named = " ".join(re.findall(r"(?m)^(?:  paths|all-turns): (.*)", stages)).split()
+        self.assertEqual([], [path for path in set(named) if not git(ROOT, "ls-files", "--", path)])
 
     def test_an_unknown_stage_is_rejected(self):
         self.assertEqual((64, []), self.ci("a always true", "a", "b")[:2])
