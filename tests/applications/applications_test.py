@@ -89,7 +89,7 @@ class Readme(unittest.TestCase):
         path = f"{(CLIENTS / 'newest' / 'bin').resolve()}:{os.environ['PATH']}"
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "orders.py").write_text(program, encoding="utf-8")
-            for arguments in (["init", "my.json"], shlex.split(command_line)):
+            for arguments in (["init", "my.json"], shlex.split(command_line, comments=True)):
                 told = subprocess.run([FAULTLINE, *arguments], cwd=folder, capture_output=True, text=True, check=True,
                                       env={**os.environ, "PATH": path}).stdout
         # The number of lost records depends on the versions of all programs. So does the stall, which conda-forge's Python does not have.

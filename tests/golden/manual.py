@@ -87,18 +87,20 @@ def main() -> int:
     known = ["README.md", figures.PICTURE, *(f"docs/{path.name}" for path in sorted(ROOT.glob("docs/*.md")))]
     names = [os.path.relpath(ROOT / page, ROOT) for page in options.pages] or known
     if unknown := [name for name in names if name not in known]:
-        parser.error(f"{unknown[0]}: expected README.md, {figures.PICTURE} or a page in docs/")
-    results = []
+        parser.error(f"{unknown[0]}: there is no such page; expected README.md, {figures.PICTURE} or a page in docs/")
+    failed = []
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         for quotes_others in (False, True):
-            results += pool.map(lambda name: update(name, options), [name for name in names if ("<!-- from: " in read(name)) == quotes_others])
+            jobs = {name: pool.submit(update, name, options) for name in names if ("<!-- from: " in read(name)) == quotes_others}
+            failed += [name for name, job in jobs.items() if not job.result()]
     if not options.check:
         tables = TABLES | (SLOW_TABLES if options.full else {})
-        results += [subprocess.run(tables[name], shell=True, cwd=ROOT, check=False).returncode == 0 for name in names if name in tables]
+        failed += [name for name in names if name in tables and subprocess.call(tables[name], shell=True, cwd=ROOT) != 0]
         if not options.full and (slow := [name for name in names if name in SLOW_TABLES | figures.SLOW]):
             print(f"Left to --full: the tables of {', '.join(slow)}.")
         print("Benchmarks and the records of bugs are not rewritten (tests/golden/README.md). Review the changes with git diff.")
-    return 0 if all(results) else 1
+    print(f"FAILED: {', '.join(failed)}" if failed else f"Up to date: {', '.join(options.pages) or 'all pages'}")
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":

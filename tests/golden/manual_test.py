@@ -27,13 +27,14 @@ class Pages(unittest.TestCase):
     def test_a_quote_is_rewritten_and_fails_the_check_until_then(self):
         for head, shown in {"    faultline a\n    faultline b\n\n```text": "LOST      7 b\n          more\n  because b1\nSTALLED   9 s",
                             "    faultline a 1  # exit code 1\n\n```text LOST, STALLED": "LOST      7 a\n          more\nSTALLED   9 s",
-                            "<!-- run: faultline a -->\n```text because .. RUN": "  because b1\nSTALLED   9 s\nRUN       a",
+                            "<!-- run: faultline a -->\n\n```text because .. RUN": "  because b1\nSTALLED   9 s\nRUN       a",
                             "    faultline a\n\n<!-- from: other.md -->\n```text LOST": "LOST      3"}.items():
             old, new = (f"Before 1.\n\n{head}\n{text}\n```\n\nAfter 2.\n" for text in ("LOST      1", shown))
             self.assertEqual([(False, old), (True, new), (True, new)], [self.update(old, True), self.update(old), self.update(new, True)])
 
     def test_another_exit_code_or_a_missing_line_is_not_written(self):
-        for head in ("    faultline a 1\n\n```text", "    faultline a\n\n```text TWICE", "    fautline a\n\n```text"):
+        for head in ("    faultline a 1\n\n```text", "    faultline a\n\n```text TWICE", "    fautline a\n\n```text",
+                     "<!-- run: faultline a -->\n```"):
             self.assertEqual((False, f"{head}\nold\n```\n"), self.update(f"{head}\nold\n```\n"))
 
     def test_a_figure_needs_its_sentence(self):

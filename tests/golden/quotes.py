@@ -4,7 +4,7 @@ import re
 import textwrap
 from collections.abc import Callable
 
-STEP = re.compile(r"(?:(?P<block>(?:^    .*\n)+)\n?(?=```text)|^<!-- (?P<how>run|from): (?P<source>.+) -->\n)"
+STEP = re.compile(r"(?:(?P<block>(?:^    .*\n)+)\n*(?=```text)|^<!-- (?P<how>run|from): (?P<source>.+) -->\n+)"
                   r"```text(?P<labels>.*)\n(?P<shown>(?s:.*?))```|(?P<plain>(?:^    .*\n)+)", re.MULTILINE)
 COMMAND = re.compile(r"^(?:cd|faultline|build/bin/faultline) (?:.*<<'END'\n(?s:.*?)^END$|.*)", re.MULTILINE)
 DETAILS = re.compile(r"^(?:RUNS? |\nsurvives )", re.MULTILINE)  # a quote without labels ends before this line
@@ -53,6 +53,8 @@ def with_outputs(page: str, run: Callable[[list[str], bool], str | None], read: 
             return step[0]
         return page[step.start():step.start("shown")] + excerpt(output, step["labels"]) + "```"
 
+    if unused := re.search(r"<!-- *(run|from):.*", STEP.sub("", page)):
+        raise Untrue(f"this comment is not followed by a text block: {unused[0]}")
     return STEP.sub(replace, page)
 
 

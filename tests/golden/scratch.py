@@ -36,12 +36,14 @@ class Scratch:
                               text=True, check=False)
 
     def output(self, command: str) -> str:
-        """Returns what the command prints. Raises Untrue if it warns, or does not exit with 0 or the code in its comment."""
+        """Returns what the command prints. Raises Untrue if it warns or does not exit with 0, unless its comment says so."""
         if command.startswith("cd "):  # the files come here instead, so that no command writes into the checkout
             shutil.copytree(ROOT / command.removeprefix("cd "), self.folder, dirs_exist_ok=True)
             return ""
         done = self.call(command)
         expected = int(command.partition("# exit code ")[2] or 0)
-        if done.returncode != expected or "warning" in done.stderr:
-            raise Untrue(f"{command}\nexited with {done.returncode}; expected {expected}, and no warning\n{done.stdout}{done.stderr}")
+        if done.returncode != expected:
+            raise Untrue(f"{command}\nexited with {done.returncode}; expected {expected}\n{done.stdout}{done.stderr}")
+        if "warning" in done.stderr and "# warns" not in command:
+            raise Untrue(f"{command}\nprinted a warning:\n{done.stderr}")
         return done.stdout
