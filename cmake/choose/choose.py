@@ -40,13 +40,12 @@ def targets_for(arguments: list[str]) -> set[str]:
     targets = targets.union(*map(inventory.targets_of, entries))
     unbuilt = [test for test in compiled if "instances" in test.labels
                and not any((inventory.BUILD / "bin" / target).exists() for target in test.targets)]
-    targets = targets.union(*(test.targets for test in unbuilt if test.name.split(".")[0] in options.tests_regex))
-    unsearched = {target for test in unbuilt for target in test.targets} - targets
-    if unsearched and not targets and not entries:
-        print(f"No known test matches. Building {len(unsearched)} programs with parameterized tests, whose instances may match.", file=sys.stderr)
-        return unsearched
-    if unsearched:
-        print(f"Not searched: the instances of parameterized tests in {len(unsearched)} programs that are not built.", file=sys.stderr)
+    # The name of an instance is usually a word in its source, with underscores in the place of other characters.
+    texts = {file: re.sub(r"[-/]", "_", text.partition("INSTANTIATE")[2]) for file, text in inventory.sources_of(unbuilt).items()}
+    targets = targets.union(*(test.targets for test in unbuilt if test.name.split(".")[0] in options.tests_regex
+                              or (not targets and not entries and re.search(options.tests_regex, texts[test.files[0]]))))
+    if unsearched := {target for test in unbuilt for target in test.targets} - targets:
+        print(f"Not searched: the instances of parameterized tests in {len(unsearched)} programs that are not built (./dev build).", file=sys.stderr)
     return targets
 
 
@@ -60,8 +59,8 @@ def names_of(tests: Iterable[Test]) -> list[str]:
     """Returns the names, with several tests of one suite folded into one entry."""
     suites = collections.defaultdict(list)
     for test in tests:
-        suites[test.name.rpartition(".")[0] or test.name].append(test.name)
-    return [names[0] if len(names) == 1 else f"{suite} ({len(names)})" for suite, names in sorted(suites.items())]
+        suites[test.name.partition(".")[0] if test.name[0].isupper() else ".".join(test.name.split(".")[:2])].append(test.name)
+    return [names[0] if len(names) == 1 else f"{len(names)} tests of {suite}" for suite, names in sorted(suites.items())]
 
 
 def write_plan(tests: list[Test]) -> set[str]:
@@ -82,7 +81,7 @@ def plan_quick(changed: list[str], slow_labels: str) -> set[str]:
     (PLAN / "left-out").write_text(
         "The quick check left out:\n"
         + paragraph(f"related tests that need {sum(test.seconds for test in late):,.0f} s more (./dev test -R NAME)", names_of(late))
-        + paragraph("related tests that other commands run (tests/README.md)", names_of(needs.keys() - possible.keys()))
+        + paragraph("tests that other commands run (tests/README.md)", names_of(needs.keys() - possible.keys()))
         + paragraph("changed files for which it knows no test", (file for file in changed if not by_file[file] and not file.endswith(".md")))
         + f"  {len(tests) - len(needs):,} tests of other parts of the project (./dev test)\n", encoding="utf-8")
     return write_plan(chosen)

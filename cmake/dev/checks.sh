@@ -26,7 +26,7 @@ choose() {
 
 # quick_check [COMMIT]: lints and tests the files that differ from the commit, or from main.
 quick_check() {
-  local base targets numbers tidy status=0 plan=build/dev/plan
+  local base targets numbers tidy failed=() plan=build/dev/plan
   if [[ -n $1 ]]; then
     base=$(git rev-parse --quiet --verify "$1^{commit}") || die "test --since $1: there is no such commit"
   else
@@ -43,11 +43,13 @@ quick_check() {
   tidy=$!
   compile dev --target $targets
   numbers=$(choose numbers)
-  FAULTLINE_LINT_FILES=$PWD/$plan/changed check dev --parallel $((2 * $(nproc))) --progress --no-label-summary -I "$numbers" || status=$?
-  wait $tidy || status=$?
+  FAULTLINE_LINT_FILES=$PWD/$plan/changed check dev --parallel $((2 * $(nproc))) --progress --no-label-summary -I "$numbers" ||
+    failed+=("the tests $(sed -nE 's/.*<testcase name="([^"]*)".*status="fail".*/\1/p' build/dev/results.xml | sed -n 1,5p | paste -sd ' ')")
+  wait $tidy || failed+=("the linters or type checkers")
+  say "linters and type checkers"
   cat $plan/tidy.log $plan/left-out
   [[ -s $plan/changed ]] || echo "No file has changed. To check the last commit: ./dev test --quick --since HEAD~"
-  [[ $status -eq 0 ]] || die "the quick check has failed"
+  [[ ${#failed[@]} -eq 0 ]] || die "the quick check has failed in:$(printf '\n  %s' "${failed[@]}")"
   say "the quick check has passed, in $SECONDS s"
 }
 

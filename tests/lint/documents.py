@@ -26,6 +26,12 @@ def check_named_files(text, root):
             yield text.count("\n", 0, match.start()) + 1, f"there is no {match.group()}"
 
 
+def check_linked_pages(text, folder):
+    for match in re.finditer(r"\]\(([\w./-]+\.md)[)#]", text):
+        if not os.path.exists(os.path.join(folder, match[1])):
+            yield text.count("\n", 0, match.start()) + 1, f"there is no {match[1]}"
+
+
 def check_readme(text):
     lines = text.count("\n")
     if lines > README_LINES:
@@ -54,6 +60,9 @@ def check_tree(root):
     top = [(name, open(os.path.join(root, name), encoding="utf-8").read()) for name in sorted(os.listdir(root))
            if name.endswith(".md")]
     texts = [*top, *files(root, _TEXTS)]
+    with open(os.path.join(root, "docs/README.md"), encoding="utf-8") as contents:
+        for line, message in check_linked_pages(contents.read(), os.path.join(root, "docs")):
+            yield "docs/README.md", line, message
     tests = set().union(*(tests_in(text) for path, text in texts if path.endswith("_test.cc")))
     for path, text in texts:
         if path != _SAMPLES:

@@ -209,6 +209,7 @@ class Documents(unittest.TestCase):
             self.assertEqual([], list(documents.check_text(text)), text)
 
     def test_catches_files_that_are_not_there(self):
+        self.assertEqual([(1, "there is no none.md")], list(documents.check_linked_pages("[a](README.md), [b](none.md#c)", ROOT)))
         self.assertEqual([], list(documents.check_named_files("`broker/README.md`, `build/broker/none.h`, `sim/<name>.h`", ROOT)))
         self.assertEqual([(2, "there is no broker/none.h")], list(documents.check_named_files("\n// see broker/none.h.", ROOT)))
 
