@@ -4,6 +4,7 @@
 #include <charconv>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -47,40 +48,22 @@ Exit refuse_branch(const Console& console, const std::string& why) {
 // The futures, by what began after they had left their common past.
 struct Futures {
   uint64_t failed = 0;
-  uint64_t failed_before = 0;                // nothing new failed, but something had before
-  uint64_t lost = 0;                         // acked records, as the settings permit
+  uint64_t failed_before = 0;  // nothing new failed, but something had before
+  uint64_t lost = 0;           // more acked records than the past alone
+  uint64_t unknown = 0;
+  std::string why_unknown;                   // of the first
   std::map<std::string, uint64_t> violated;  // by property
 };
 
-// Returns whether a finding of this kind began at `from_ns` or later. Only the first findings are
-// kept, so a failure that goes on since before counts as old.
-bool has_new(const check::PropertyResult& property, check::Finding::Kind kind, int64_t from_ns) {
-  return std::ranges::any_of(property.findings, [&](const check::Finding& finding) {
-    return finding.kind == kind && finding.since_ns >= from_ns;
-  });
-}
+// What the common past alone ends with.
+struct Before {
+  uint64_t lost = 0;
+  std::set<std::string> exceeded;        // the rules of limits
+  std::map<std::string, uint64_t> felt;  // of the symptom, by client
+};
 
-// Adds what is new in a run. Returns whether it violates the property, or any if that is empty.
-bool count_future(const scenarios::RunResult& run, int64_t from_ns, const std::string& wanted,
-                  Futures& futures) {
-  using Kind = check::Finding::Kind;
-  bool has_failed = false;
-  bool has_lost = false;
-  for (const check::PropertyResult& each : run.report.properties) {
-    has_lost |= has_new(each, Kind::kPermittedLoss, from_ns);
-    if (each.verdict != check::Verdict::kViolated || !has_new(each, Kind::kViolation, from_ns))
-      continue;
-    ++futures.violated[std::string(each.property.id)];
-    has_failed |= wanted.empty() || wanted == each.property.id;
-  }
-  futures.lost += has_lost ? 1 : 0;
-  return has_failed;
-}
-
-// Plays the common past alone: no further faults, and the workload ends with it. Returns what each
-// client has noticed of the symptom by then.
-std::map<std::string, uint64_t> felt_before(const Past& past, const symptom::Symptom& symptom,
-                                            Duration at) {
+// Plays the common past alone: no further faults, and the workload ends with it.
+Before play_past(const Past& past, const std::optional<symptom::Symptom>& symptom, Duration at) {
   scenarios::Scenario scenario = scenarios::played_by(past.seed, past.scenario);
   sim::FaultPlan plan = scenarios::derive_plan(scenario, past.seed);
   std::erase_if(plan.faults, [&](const auto& fault) { return fault.at > Instant{} + at; });
@@ -88,10 +71,35 @@ std::map<std::string, uint64_t> felt_before(const Past& past, const symptom::Sym
   scenario.time = at;
   const scenarios::RunResult run =
       scenarios::run_scenario(scenario, {.seed = past.seed, .plan = std::move(plan)});
-  std::map<std::string, uint64_t> counts;
-  for (const symptom::Observation& felt : symptom::felt(symptom, scenario, run))
-    counts[felt.who] = felt.count;
-  return counts;
+  Before before{.lost = run.report.harm().lost};
+  if (const check::PropertyResult* const limits = run.report.property("A2"))
+    for (const check::Finding& finding : limits->findings) before.exceeded.insert(finding.rule);
+  if (symptom)
+    for (const symptom::Observation& felt : symptom::felt(*symptom, scenario, run))
+      before.felt[felt.who] = felt.count;
+  return before;
+}
+
+// Adds what is new in a run. Returns whether it violates the property, or any if that is empty.
+// Only the first findings are kept, so a failure that goes on since before counts as old.
+bool count_future(const check::CheckReport& report, const Before& before, int64_t from_ns,
+                  const std::string& wanted, Futures& futures) {
+  bool has_failed = false;
+  for (const check::PropertyResult& each : report.properties) {
+    const auto is_new = [&](const check::Finding& finding) {
+      return finding.kind == check::Finding::Kind::kViolation &&
+             (finding.since_ns >= from_ns ||
+              (each.property.id == "A2" && !before.exceeded.contains(finding.rule)));
+    };
+    if (each.verdict != check::Verdict::kViolated || std::ranges::none_of(each.findings, is_new))
+      continue;
+    ++futures.violated[std::string(each.property.id)];
+    has_failed |= wanted.empty() || wanted == each.property.id;
+  }
+  futures.lost += report.harm().lost > before.lost ? 1 : 0;
+  if (report.verdict == check::Verdict::kUnknown && futures.unknown++ == 0)
+    futures.why_unknown = report.why_unknown;
+  return has_failed;
 }
 
 std::string branches_json(const Past& past, const search::Branches& branches,
@@ -102,10 +110,10 @@ std::string branches_json(const Past& past, const search::Branches& branches,
   for (const auto& [property, count] : futures.violated)
     violated += fmt::format(R"({}"{}":{})", violated.empty() ? "" : ",", property, count);
   return fmt::format(
-      R"({{"scenario":{},"seed":{},"at_ns":{},"played":{},"failed":{},"failed_before":{},"violated":{{{}}},"lost":{}}})"
+      R"({{"scenario":{},"seed":{},"at_ns":{},"played":{},"failed":{},"failed_before":{},"violated":{{{}}},"lost":{},"unknown":{}}})"
       "\n",
       name, past.seed, branches.at.ns, branches.played, futures.failed, futures.failed_before,
-      violated, futures.lost);
+      violated, futures.lost, futures.unknown);
 }
 
 std::string branches_text(const Past& past, const search::Branches& branches,
@@ -116,8 +124,9 @@ std::string branches_text(const Past& past, const search::Branches& branches,
                   past.seed, futures.failed, branches.played, at);
   for (const auto& [property, count] : futures.violated)
     text += fmt::format("  {:>5}  {} ({})\n", count, check::property(property).name, property);
-  if (futures.lost > 0)
-    text += fmt::format("  {:>5}  lost acked records, as the settings permit\n", futures.lost);
+  if (futures.lost > 0) text += fmt::format("  {:>5}  lost acked records\n", futures.lost);
+  if (futures.unknown > 0)
+    text += fmt::format("  {:>5}  not tested: {}\n", futures.unknown, futures.why_unknown);
   if (futures.failed_before > 0)
     text += fmt::format("  {:>5}  had failed before {}, and nothing new fails\n",
                         futures.failed_before, at);
@@ -146,15 +155,15 @@ Exit branch(const BranchOptions& options, const Console& console) {
   const auto symptom = read_symptom(options.symptom, past->scenario, console);
   if (!symptom) return symptom.error();
   Futures futures;
-  std::map<std::string, uint64_t> before;
-  if (*symptom && at->ns > 0) before = felt_before(*past, **symptom, *at);
+  Before before = at->ns > 0 ? play_past(*past, *symptom, *at) : Before{};
   // Returns whether something new fails in a future, and whether anything does.
   const auto judge = [&](const scenarios::RunResult& result) {
-    const bool has_failed = count_future(result, (result.begin + *at).ns, property, futures);
+    const bool has_failed =
+        count_future(result.report, before, (result.begin + *at).ns, property, futures);
     if (!*symptom) return std::pair(has_failed, search::violates(result.report, property));
     const std::vector<symptom::Observation> all = symptom::felt(**symptom, past->scenario, result);
     const bool is_more = std::ranges::any_of(
-        all, [&](const symptom::Observation& felt) { return felt.count > before[felt.who]; });
+        all, [&](const symptom::Observation& felt) { return felt.count > before.felt[felt.who]; });
     return std::pair(is_more, !all.empty());
   };
   search.keeps_events = !options.out.empty();
@@ -184,7 +193,12 @@ Exit branch(const BranchOptions& options, const Console& console) {
     console.complain(fmt::format("interrupted after {} futures\n", branches.played));
     return Exit::kInterrupted;
   }
-  return futures.failed > 0 ? Exit::kViolated : Exit::kHeld;
+  if (futures.failed > 0) return Exit::kViolated;
+  // As in `check`, a symptom can be sought in a run that tests no promise.
+  const Ratio share = past->scenario.expect.unknown_share_max;
+  const bool is_untested = futures.unknown == branches.played ||
+                           futures.unknown * share.denominator > branches.played * share.numerator;
+  return is_untested && !*symptom ? Exit::kUnknown : Exit::kHeld;
 }
 
 }  // namespace faultline::cli

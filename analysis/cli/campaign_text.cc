@@ -183,7 +183,9 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
       counts.harm.*kind.count += outcome.harm.*kind.count;
       counts.runs_with_kind.*kind.count += outcome.harm.*kind.count > 0 ? 1 : 0;
     }
-    counts.runs_with_harm += outcome.harm != check::Harm{} || !outcome.remarks.empty() ? 1 : 0;
+    const bool warns = std::ranges::any_of(
+        outcome.remarks, [](const std::string& each) { return !each.starts_with("SCALE"); });
+    counts.runs_with_harm += outcome.harm != check::Harm{} || warns ? 1 : 0;
     for (const std::string& remark : outcome.remarks) ++counts.remarks[remark];
     counts.lost += count;
     counts.runs_with_loss += count > 0 ? 1 : 0;

@@ -102,18 +102,19 @@ struct Effect {
   std::string_view measure;
   std::string_view text;
 };
-constexpr Effect kEffects[] = {
-    {kShown.name, "show the symptom"},
-    {"lost", "lose records"},
-    {"skipped", "skip records"},
-    {"refused", "fail to send records"},
-    {"in doubt", "leave records in doubt"},
-    {"doubled", "write records twice"},
-    {"sent again", "have programs that send records again"},
-    {"read again", "read records again"},
-    {kViolated.name, "break a promise"},
-    {kStall.name, "stall"},
-};
+std::vector<Effect> effects() {
+  std::vector<Effect> all = {{kShown.name, "show the symptom"}};
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (!kind.is_mild) all.push_back({kind.figure, kind.effect});
+  all.insert(all.end(), {{"in doubt", "leave records in doubt"},
+                         {"sent again", "have programs that send records again"}});
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (kind.is_mild) all.push_back({kind.figure, kind.effect});
+  all.insert(all.end(), {{"read again", "read records again"},
+                         {kViolated.name, "break a promise"},
+                         {kStall.name, "stall"}});
+  return all;
+}
 
 // Returns the seeds in which any client has such an effect, on one side.
 size_t seeds_with(const Effect& effect, const std::vector<search::ComparedLine>& lines,
@@ -173,7 +174,7 @@ std::string difference_text(const std::vector<search::ComparedLine>& lines, uint
     return fmt::format("{}, the failover's median of \"{}\" is {}; {}, {}.\n", left,
                        cost->left.measure->name, median(cost->left), right, median(cost->right));
   }
-  for (const Effect& effect : kEffects) {
+  for (const Effect& effect : effects()) {
     size_t worse = seeds_with(effect, lines, &search::ComparedLine::left);
     size_t better = seeds_with(effect, lines, &search::ComparedLine::right);
     if (worse == better) continue;

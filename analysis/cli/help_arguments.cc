@@ -159,6 +159,10 @@ std::string words_text() {
   std::string text = "Promises:\n";
   for (const check::Property& each : check::kProperties)
     text += fmt::format("  {}  {}  {}: {}\n", each.id, each.word, each.name, each.meaning);
+  text += "\nKinds of harm:\n";
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    text += fmt::format("  {:<24}{}; harm.{} in JSON, limit expect.{}, symptom {}\n", kind.label,
+                        kind.text("").substr(1), kind.key, kind.limit.key, kind.symptom);
   text += "\nCauses of stalls:\n";
   for (int number = 0; number < check::Cause::kKinds; ++number) {
     const auto kind = static_cast<check::Cause::Kind>(number);

@@ -33,7 +33,7 @@ void ask_for(const symptom::Symptom& symptom, const scenarios::Scenario& scenari
   options.symptom_name = symptom::to_string(symptom);
   options.symptom = [symptom, &scenario](const scenarios::RunResult& run) {
     const std::vector<symptom::Observation> all = symptom::felt(symptom, scenario, run);
-    return all.empty() ? std::string() : symptom::to_text(symptom.word, all.front());
+    return all.empty() ? std::string() : symptom::to_text(symptom, all.front());
   };
 }
 

@@ -38,7 +38,7 @@ Branches play_branches(const scenarios::Scenario& scenario, uint64_t seed, Durat
     scenarios::RunResult result =
         scenarios::run_branch(scenario, {.seed = seed, .keep_events = search.keeps_events}, branch);
     ++branches.played;
-    const bool has_lost = result.report.records_lost_permitted > 0;
+    const bool has_lost = result.report.harm().lost > 0;
     const bool has_failed =
         search.shows ? search.shows(result) : violates(result.report, search.property);
     branches.lost += has_lost ? 1 : 0;

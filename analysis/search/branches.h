@@ -32,7 +32,7 @@ struct Branches {
   Duration at;
   uint64_t played = 0;
   uint64_t failed = 0;
-  uint64_t lost = 0;                         // futures with permitted losses of acked records
+  uint64_t lost = 0;                         // futures that lose acked records
   std::map<std::string, uint64_t> violated;  // by property: futures that violate it
 };
 

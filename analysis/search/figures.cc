@@ -37,14 +37,25 @@ constexpr auto kApplication = [] {
   return both;
 }();
 
-// Result files store figures by their place, so further measures come last.
+constexpr Measure kReleasedHarm[] = {{.name = "processed twice"},
+                                     {.name = "aborted but read"},
+                                     {.name = "left unread"},
+                                     {.name = "dropped"}};
+
+constexpr bool needs_measure(const check::HarmKind& kind) {
+  return std::ranges::count(kApplication, kind.figure, &Measure::name) +
+             std::ranges::count(kReleasedHarm, kind.figure, &Measure::name) ==
+         0;
+}
+
+// Result files store figures by their place, so the other kinds of harm come last.
 constexpr auto with_harm(const auto& measures) {
-  constexpr Measure kHarm[] = {{.name = "processed twice"},
-                               {.name = "aborted but read"},
-                               {.name = "left unread"},
-                               {.name = "dropped"}};
-  std::array<Measure, sizeof measures / sizeof(Measure) + std::size(kHarm)> all{};
-  std::ranges::copy(kHarm, std::ranges::copy(measures, all.begin()).out);
+  constexpr auto kMore =
+      static_cast<size_t>(std::ranges::count_if(check::kHarmKinds, needs_measure));
+  std::array<Measure, sizeof measures / sizeof(Measure) + std::size(kReleasedHarm) + kMore> all{};
+  auto next = std::ranges::copy(kReleasedHarm, std::ranges::copy(measures, all.begin()).out).out;
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (needs_measure(kind)) *next++ = {.name = kind.figure};
   return all;
 }
 constexpr auto kOfProducer = with_harm(kProducer);
@@ -74,13 +85,17 @@ Figures figures_of(const check::Account& account) {
              count(client.in_doubt), count(client.lost),    count(client.doubled),
              client.latency_p50_ns,  client.latency_p99_ns, client.latency_max_ns};
     if (check::reads(client.type))
-      for (const uint64_t each : {client.read, client.skipped, client.read_again, client.lag_max})
+      for (const uint64_t each :
+           {client.read, client.balance.skipped(), client.read_again, client.lag_max})
         own.push_back(count(each));
     own.push_back(client.longest_silence.length_ns);
     if (client.type == check::ClientType::kApplication) own.push_back(count(client.sent_again));
-    for (const uint64_t each : {client.processed_twice, client.aborted_but_read, client.left_unread,
-                                client.harm().dropped})
+    const check::Harm harm = client.harm();
+    for (const uint64_t each : {harm.processed_twice, harm.aborted_but_read,
+                                client.balance.unfinished[check::Balance::kBehind], harm.dropped})
       own.push_back(count(each));
+    for (const check::HarmKind& kind : check::kHarmKinds)
+      if (needs_measure(kind)) own.push_back(count(harm.*kind.count));
     ASSERT_OP(own.size(), ==, measures_of(client.type).size());
   }
   return figures;

@@ -61,8 +61,14 @@ std::string seconds_of(int64_t us) {
 std::string test_case(const Results& results, const Outcome& outcome) {
   std::string text = fmt::format("  <testcase classname=\"{}\" name=\"seed {}\" time=\"{}\"",
                                  escaped(results.name), outcome.seed, seconds_of(outcome.wall_us));
-  if (!outcome.is_failure() && outcome.why_unknown.empty() && outcome.stalls.what.empty())
-    return text + "/>\n";
+  std::string harm;
+  if (!outcome.stalls.what.empty())
+    harm = fmt::format("STALLED {}\nbecause {}", outcome.stalls.what, outcome.stalls.because);
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (const uint64_t count = outcome.harm.*kind.count; count > 0)
+      harm += fmt::format("{}{} {}", harm.empty() ? "" : "\n", kind.label,
+                          kind.text(std::to_string(count)));
+  if (!outcome.is_failure() && outcome.why_unknown.empty() && harm.empty()) return text + "/>\n";
   text += ">\n";
   if (outcome.is_failure()) {
     const char* element = outcome.crash.empty() ? "failure" : "error";
@@ -72,9 +78,7 @@ std::string test_case(const Results& results, const Outcome& outcome) {
   } else if (!outcome.why_unknown.empty()) {
     text += fmt::format("    <skipped message=\"{}\"/>\n", escaped(outcome.why_unknown));
   }
-  if (!outcome.stalls.what.empty())
-    text += fmt::format("    <system-out>STALLED {}\nbecause {}</system-out>\n",
-                        escaped(outcome.stalls.what), escaped(outcome.stalls.because));
+  if (!harm.empty()) text += fmt::format("    <system-out>{}</system-out>\n", escaped(harm));
   return text + "  </testcase>\n";
 }
 

@@ -184,7 +184,6 @@ Task<Result<void>> Membership::commit_for_good() {
   while (env_.clock.now() < deadline) {
     // During a pause the application may have received records that it has yet to process.
     CO_TRY(co_await wait_for_poll());
-    if (core_.is_out_of_group()) break;
     CO_TRY_ASSIGN(const NextStep next, co_await commit(reader_.consumed()));
     if (next != NextStep::kRetry && next != NextStep::kFindCoordinator) break;
     CO_TRY(co_await pause_before(next));
@@ -194,6 +193,8 @@ Task<Result<void>> Membership::commit_for_good() {
 
 Task<Result<NextStep>> Membership::commit(GroupPositions positions) {
   if (positions.empty()) co_return NextStep::kGoOn;
+  // Java's client throws CommitFailedException here. An empty group would accept the commit.
+  if (!topics_.empty() && core_.is_out_of_group()) co_return NextStep::kJoinAgain;
   const MemberIdentity sent = core_.identity();
   const uint64_t number = ++commits_begun_;
   const GroupPositions consumed = reader_.consumed();

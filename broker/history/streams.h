@@ -64,4 +64,18 @@ struct StreamState {
   }
 };
 
+// A process of a stream has passed these inputs without a result.
+struct StreamDiscarded {
+  static constexpr MessageSpec kSpec = event_spec("stream.discarded");
+  static constexpr EventType kType = event_type<StreamDiscarded>(0x1303, kSpec);
+  int64_t records = 0;
+  std::string flaw;     // why the last one was rejected; empty: they came too late for their window
+  std::string kept_in;  // the topic to which they were written; may be empty
+  void wire(auto& a) {
+    a.field("records", records);
+    a.field("flaw", flaw);
+    a.field("kept_in", kept_in);
+  }
+};
+
 }  // namespace faultline::history

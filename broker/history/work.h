@@ -23,6 +23,20 @@ struct WorkBegan {
   }
 };
 
+// A consumer with application.commit has finished its work on this record.
+struct RecordProcessed {
+  static constexpr MessageSpec kSpec = event_spec("app.record_processed");
+  static constexpr EventType kType = event_type<RecordProcessed>(0x1252, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  Offset offset = 0;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("offset", offset);
+  }
+};
+
 // A worker of a queue (KIP-932) has received these records.
 struct ShareReceived {
   static constexpr MessageSpec kSpec = event_spec("client.share_received");

@@ -10,6 +10,7 @@
 #include "broker/client/record_identity.h"
 #include "broker/history/commits.h"
 #include "broker/history/compaction.h"
+#include "broker/history/streams.h"
 
 namespace faultline::streams {
 namespace {
@@ -428,6 +429,12 @@ void Instance::settle(TransactionOutcome outcome, Round round) {
     counts_.written += round.counts.written;
     counts_.late += round.counts.late;
     counts_.rejected += round.counts.rejected;
+    if (round.counts.late > 0)
+      emit(env_.probe, number_, history::StreamDiscarded{round.counts.late, "", topology_.late_to});
+    if (round.counts.rejected > 0)
+      emit(env_.probe, number_,
+           history::StreamDiscarded{round.counts.rejected, round.counts.latest_flaw,
+                                    topology_.rejects_to});
     if (!round.counts.latest_flaw.empty())
       counts_.latest_flaw = std::move(round.counts.latest_flaw);
     return;

@@ -46,7 +46,7 @@ needs() {
 check() {
   local status=0 results=$PWD/build/$1/results.xml previous='' word
   rm -f "$results"
-  PATH=$PATH:$PWD/build/tools:$PWD/build/renderers/bin ctest --preset "$1" --output-junit "$results" --test-output-size-passed 1000000 "${@:2}" || status=$?
+  FAULTLINE_ASSERT_SUMS=1 PATH=$PATH:$PWD/build/tools:$PWD/build/renderers/bin ctest --preset "$1" --output-junit "$results" --test-output-size-passed 1000000 "${@:2}" || status=$?
   for word in "$@"; do  # the caller may name another file
     [[ $previous != --output-junit ]] || results=$(cd "build/$1" && readlink -f "$word")
     previous=$word

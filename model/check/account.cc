@@ -8,6 +8,26 @@
 namespace faultline::check {
 namespace {
 
+using A = ClientAccount;
+// The plain counts of records, which add up and grow with the scale.
+constexpr std::array kCounters = {&A::unsent,
+                                  &A::sent,
+                                  &A::acked,
+                                  &A::in_doubt,
+                                  &A::in_flight,
+                                  &A::lost,
+                                  &A::doubled,
+                                  &A::lost_with_acks_0,
+                                  &A::doubled_idempotent,
+                                  &A::processed_twice,
+                                  &A::aborted_but_read,
+                                  &A::not_read_back,
+                                  &A::out_of_order,
+                                  &A::sent_again,
+                                  &A::deleted_unread,
+                                  &A::read,
+                                  &A::read_again};
+
 // Converts 2,317,400 ns to "2.317".
 std::string ms_text(int64_t ns) {
   return ns < 0 ? "null" : fmt::format("{}.{:03}", ns / 1'000'000, ns / 1'000 % 1'000);
@@ -32,16 +52,17 @@ std::string producer_json(const ClientAccount& client) {
     refused += fmt::format(":{}", count);
   }
   return fmt::format(
-      R"("sent":{},"acked":{},"refused":{{{}}},"in_doubt":{},"lost":{},"doubled":{},"out_of_order":{},)"
+      R"("due":{},"unsent":{},"sent":{},"acked":{},"refused":{{{}}},"in_doubt":{},"lost":{},"doubled":{},"out_of_order":{},)"
       R"("latency_ms":{{"p50":{},"p99":{},"max":{}}})",
-      client.sent, client.acked, refused, client.in_doubt, client.lost, client.doubled,
-      client.out_of_order, ms_text(client.latency_p50_ns), ms_text(client.latency_p99_ns),
+      client.sent + client.unsent, client.unsent, client.sent, client.acked, refused,
+      client.in_doubt, client.lost, client.doubled, client.out_of_order,
+      ms_text(client.latency_p50_ns), ms_text(client.latency_p99_ns),
       ms_text(client.latency_max_ns));
 }
 
 std::string consumer_json(const ClientAccount& client) {
   return fmt::format(R"("read":{},"skipped":{},"read_again":{},"lag_max":{})", client.read,
-                     client.skipped, client.read_again, client.lag_max);
+                     client.balance.skipped(), client.read_again, client.lag_max);
 }
 
 std::string program_json(const ClientAccount& client) {
@@ -98,6 +119,42 @@ std::string type_json(ClientType type) {
 
 }  // namespace
 
+void ClientAccount::add(const ClientAccount& other) {
+  for (const auto count : kCounters) this->*count += other.*count;
+  for (const auto time : {&A::unseen_ns, &A::unsure_reads_ns, &A::latency_p50_ns,
+                          &A::latency_p99_ns, &A::latency_max_ns})
+    this->*time = std::max(this->*time, other.*time);
+  for (const auto counts : {&A::refused, &A::discarded})
+    for (const auto& [reason, count] : other.*counts) (this->*counts)[reason] += count;
+  for (const auto text : {&A::doubt_error, &A::sent_again_first})
+    if ((this->*text).empty()) this->*text = other.*text;
+  lag_max = std::max(lag_max, other.lag_max);
+  balance.add(other.balance);
+  longest_silence.raise_to(other.longest_silence);
+  for (const auto& [topic, longest] : other.partition_silences)
+    if (longest.silence.length_ns > partition_silences[topic].silence.length_ns)
+      partition_silences[topic] = longest;
+}
+
+void ClientAccount::multiply(uint64_t scale) {
+  for (const auto count : kCounters) this->*count *= scale;
+  for (const auto counts : {&A::refused, &A::discarded})
+    for (auto& [reason, count] : this->*counts) count *= scale;
+  lag_max *= scale;
+  balance.multiply(scale);
+  for (Intake& intake : intakes) {
+    for (const auto count : {&Intake::inputs, &Intake::done, &Intake::dropped, &Intake::waiting,
+                             &Intake::repeated, &Intake::copied})
+      intake.*count *= scale;
+    for (auto& [topic, output] : intake.outputs)
+      output = {output.done * scale, output.repeated * scale};
+  }
+}
+
+bool ClientAccount::is_even() const {
+  return sent == acked + refused_count() + in_doubt && balance.is_even();
+}
+
 uint64_t ClientAccount::refused_count() const {
   uint64_t count = 0;
   for (const auto& [error, each] : refused) count += each;
@@ -111,15 +168,20 @@ uint64_t ClientAccount::sum_of(uint64_t Intake::* count) const {
 }
 
 Harm ClientAccount::harm() const {
+  uint64_t dropped = sum_of(&Intake::dropped);
+  for (const auto& [reason, count] : discarded) dropped += count;
   return {.lost = lost,
           .refused = refused_count() + in_doubt - in_flight,
           .doubled = doubled + sent_again,
           .processed_twice = processed_twice,
-          .dropped = sum_of(&Intake::dropped),
+          .dropped = dropped,
           .aborted_but_read = aborted_but_read,
-          .never_processed = skipped + left_unread + given_up,
+          .never_processed = balance.missed(),
           .clients_ended = ended_with.empty() ? 0U : 1U,
-          .not_read_back = not_read_back};
+          .not_read_back = not_read_back,
+          .unsent = unsent,
+          .finished_again = balance.several,
+          .out_of_order = out_of_order};
 }
 
 std::string account_json(const Account& account) {
@@ -131,6 +193,8 @@ std::string account_json(const Account& account) {
     json += type_json(client.type);
     if (writes(client.type)) json += producer_json(client) + ",";
     if (reads(client.type)) json += consumer_json(client) + ",";
+    if (reads(client.type) || client.balance.owed > 0)
+      json += R"("balance":)" + balance_json(client.balance) + ",";
     if (client.type == ClientType::kApplication)
       json += fmt::format(R"("sent_again":{},"deleted_unread":{},"ended":{},"exit_code":{},)",
                           client.sent_again, client.deleted_unread, client.ends.count,

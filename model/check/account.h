@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/harm/balance.h"
 #include "model/harm/harm.h"
 #include "model/harm/intake.h"
 #include "model/stalls/stall.h"
@@ -80,8 +81,10 @@ struct ClientAccount {
 
   // --- processors and programs; a group's first member has all ---
   std::vector<Intake> intakes;
+  std::map<std::string, uint64_t> discarded;  // the inputs that a stream has dropped, by reason
 
-  // --- producers; each record sent is acked, refused or in doubt ---
+  // --- producers. Invariant: sent == acked + refused + in_doubt ---
+  uint64_t unsent = 0;                      // due, but never passed to the producer
   uint64_t sent = 0;                        // records that the application passed to the producer
   uint64_t acked = 0;                       // with acks=0: sent out
   std::map<std::string, uint64_t> refused;  // by error; none of these is in the log
@@ -108,13 +111,15 @@ struct ClientAccount {
 
   // --- consumers ---
   uint64_t read = 0;
-  uint64_t skipped = 0;     // never delivered, although it has read later records
   uint64_t read_again = 0;  // had been read before, by it or another member of its group
-  // At the end, by a reader that was far behind. A group's first member has all.
-  uint64_t left_unread = 0;
-  uint64_t given_up = 0;  // by a queue, which had delivered them as often as it may
-  uint64_t lag_max = 0;   // records behind the end of a partition
+  uint64_t lag_max = 0;     // records behind the end of a partition
+  Balance balance;
 
+  // Adds the counts of another account, and takes the greater of each time.
+  void add(const ClientAccount& other);
+  // Turns the counts of a scale model into estimates of the real ones.
+  void multiply(uint64_t scale);
+  bool is_even() const;  // returns whether the sums of its writes and of its reads hold
   uint64_t refused_count() const;
   uint64_t sum_of(uint64_t Intake::* count) const;
   Harm harm() const;

@@ -16,7 +16,8 @@ void add_writes(const WriteCounts& counts, const std::set<std::string>& notes, C
   own.sent = counts.sent;
   own.acked = counts.acked;
   own.refused = counts.refused;
-  own.in_doubt = own.sent - own.acked - own.refused_count();
+  own.in_doubt = counts.in_doubt;
+  own.unsent = counts.unsent;
   own.in_flight = counts.in_flight;
   own.doubt_error = counts.doubt_error;
   own.doubled = counts.doubled;
@@ -36,9 +37,6 @@ void add_writes(const WriteCounts& counts, const std::set<std::string>& notes, C
 void add_reads(const ReadCounts& counts, ClientAccount& own) {
   own.read = counts.read;
   own.read_again = counts.read_again;
-  own.skipped = counts.skipped;
-  own.given_up = counts.given_up;
-  own.left_unread = counts.unfinished;
   own.lag_max = counts.lag_max;
   for (const auto& [key, part] : counts.parts)
     own.parts.push_back(
@@ -158,8 +156,8 @@ void AccountKeeper::prove_losses(const ClientHistory& history, const PartitionHi
 }
 
 Account AccountKeeper::close(const ClientHistory& history, const RecordCounts& records,
-                             const std::map<int32_t, ReadCounts>& reads, const WaitCounts& waits,
-                             std::map<int32_t, ResultCounts> results) const {
+                             const WaitCounts& waits, Counts counts) const {
+  auto& [reads, balances, results] = counts;
   Account account = account_;
   count_sends(history, records, account);
   count_order(history, account);
@@ -171,8 +169,7 @@ Account AccountKeeper::close(const ClientHistory& history, const RecordCounts& r
     if (const auto found = reads.find(node); found != reads.end()) add_reads(found->second, own);
     if (const auto found = records.clients.find(node); found != records.clients.end())
       add_writes(found->second, results[node].notes, own);
-    if (const auto left = waits.left_unread.find(own.name); left != waits.left_unread.end())
-      own.left_unread += left->second;
+    own.balance = balances[node];
     if (const auto unsure = waits.unsure_reads_ns.find(own.name);
         unsure != waits.unsure_reads_ns.end())
       own.unsure_reads_ns = unsure->second;

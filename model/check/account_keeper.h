@@ -20,8 +20,6 @@
 
 namespace faultline::check {
 
-struct ReadCounts;
-struct RecordCounts;
 struct WaitCounts;
 
 class AccountKeeper : public ClusterReader {
@@ -42,9 +40,14 @@ class AccountKeeper : public ClusterReader {
   // back.
   void prove_losses(const ClientHistory& history, const PartitionHistories& logs,
                     RecordCounts& records) const;
-  Account close(const ClientHistory& history, const RecordCounts& records,
-                const std::map<int32_t, ReadCounts>& reads, const WaitCounts& waits,
-                std::map<int32_t, ResultCounts> results) const;
+  // What model/harm has counted for each node.
+  struct Counts {
+    std::map<int32_t, ReadCounts> reads;
+    std::map<int32_t, Balance> balances;
+    std::map<int32_t, ResultCounts> results;
+  };
+  Account close(const ClientHistory& history, const RecordCounts& records, const WaitCounts& waits,
+                Counts counts) const;
 
  private:
   struct Log {

@@ -44,7 +44,7 @@ class RetentionChecker final : public PropertyChecker {
     Sequence<Appended>& batches = batches_[log];
     while (!batches.empty() && batches.back().base_offset >= event.batch.base_offset)
       batches.pop_back();
-    batches.push_back({event.batch.base_offset, moment.header.time_ns});
+    batches.push_back({event.batch.base_offset, first_appended_ns(moment, event)});
   }
 
   void on(const Moment& moment, const InLog<history::LogStartMoved>& in_log) {
@@ -100,9 +100,28 @@ class RetentionChecker final : public PropertyChecker {
     Offset base_offset = 0;
     int64_t time_ns = 0;
   };
+  struct Original {
+    Offset base_offset = 0;
+    uint32_t crc = 0;
+    int64_t time_ns = 0;
+  };
   // Correct clocks of brokers and producers may differ by this much. Half of the age allows for
   // drift.
   static constexpr int64_t kSlackMs = 10'000;
+
+  // A follower that was away copies records that are old already.
+  int64_t first_appended_ns(const Moment& moment, const history::LogAppended& event) {
+    std::vector<Original>& all = originals_[cluster().at(event)];
+    const Offset offset = event.batch.base_offset;
+    const auto found = all.empty() || all.back().base_offset < offset
+                           ? all.end()
+                           : std::ranges::lower_bound(all, offset, {}, &Original::base_offset);
+    if (found != all.end() && found->base_offset == offset && found->crc == event.batch.crc)
+      return found->time_ns;
+    all.erase(found, all.end());
+    all.push_back({offset, event.batch.crc, moment.header.time_ns});
+    return moment.header.time_ns;
+  }
 
   // A broker may go by any value that the scenario gives the topic, but by no other.
   history::LogStartMoved with_known_limits(history::LogStartMoved event) const {
@@ -148,6 +167,7 @@ class RetentionChecker final : public PropertyChecker {
   std::set<const PartitionHistory*> has_wrong_times_;
   std::map<const PartitionHistory*, int64_t> ages_ms_;  // greatest age of a record when it was sent
   ByPartition<Sequence<Appended>> batches_;
+  ByPartition<std::vector<Original>> originals_;  // the batches of any replica, by offset
   ByPartition<int64_t> waits_ns_;
 };
 

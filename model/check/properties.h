@@ -187,8 +187,7 @@ inline constexpr Property kProperties[] = {
      "finished-work"},
     {"Sg3", "a record is not delivered for ever",
      "A share group delivers a record at most group.share.delivery.count.limit times, and once "
-     "more "
-     "for each new leader.",
+     "more for each new leader. It does not give up a record earlier.",
      "limited-deliveries"},
     {"Sg4", "a queue is worked off",
      "After the faults, every record of a share group is accepted, rejected or given up.",

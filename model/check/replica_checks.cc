@@ -251,10 +251,14 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>
   // elected, except one with a new disk. If the controllers can find no complete copy, any leader
   // will do.
   const auto doubted = static_cast<int64_t>(partition.doubted().size());
-  const bool is_in_doubt = partition.doubted().contains(node) && !partition.has_new_disk(node);
   const bool is_nowhere = partition.has_lost && !has_safe_copy;
   // A new value makes the controllers forget the eligible leaders, so one replica may be left.
   const int32_t copies = altered_min_isr_.contains(event.topic) ? 1 : partition.min_in_sync;
+  // If one copy was enough for an ack, no other replica is known to be complete, so Kafka falls
+  // back on the last leader even with a new disk.
+  const bool was_only_candidate = copies == 1 && partition.state.decided.is_unclean;
+  const bool is_in_doubt =
+      partition.doubted().contains(node) && (!partition.has_new_disk(node) || was_only_candidate);
   partition.is_loss_permitted =
       doubted >= copies && !partition.damaged().empty() && (is_in_doubt || is_nowhere);
   partition.trust(node);  // the log of the new leader defines what is committed

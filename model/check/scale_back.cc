@@ -6,34 +6,12 @@
 
 namespace faultline::check {
 
-namespace {
-
-void multiply(ClientAccount& client, uint64_t scale) {
-  using A = ClientAccount;
-  for (const auto count :
-       {&A::sent, &A::acked, &A::in_doubt, &A::in_flight, &A::lost, &A::doubled,
-        &A::lost_with_acks_0, &A::doubled_idempotent, &A::processed_twice, &A::aborted_but_read,
-        &A::not_read_back, &A::out_of_order, &A::deleted_unread, &A::read, &A::skipped,
-        &A::read_again, &A::left_unread, &A::lag_max})
-    client.*count *= scale;
-  for (auto& [error, count] : client.refused) count *= scale;
-  for (Intake& intake : client.intakes) {
-    for (const auto count : {&Intake::inputs, &Intake::done, &Intake::dropped, &Intake::waiting,
-                             &Intake::repeated, &Intake::copied})
-      intake.*count *= scale;
-    for (auto& [topic, output] : intake.outputs)
-      output = {output.done * scale, output.repeated * scale};
-  }
-}
-
-}  // namespace
-
 void scale_back(const ClientSetups& clients, CheckReport& report) {
   std::map<std::string, uint64_t> scales;
   for (const auto& [node, client] : clients)
     scales[client.name] = static_cast<uint64_t>(client.stands_for);
   const Account before = report.account;
-  for (ClientAccount& client : report.account) multiply(client, scales[client.name]);
+  for (ClientAccount& client : report.account) client.multiply(scales[client.name]);
   // Topics may have different scales, so a total grows as the related count of the clients has.
   const auto grow = [&](uint64_t& total, auto count) {
     uint64_t small = 0;

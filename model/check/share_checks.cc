@@ -56,8 +56,10 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
     const PartitionState& partition = cluster().at(event);
     if (finished_.excuses("replaced-leader", partition.is_replaced(moment.header.node) &&
                                                  partition.term_of(record.leader).epoch >
-                                                     partition.term_of(moment.header.node).epoch))
+                                                     partition.term_of(moment.header.node).epoch)) {
+      ++record.by_replaced;
       continue;
+    }
     one_holder_.count_check();
     finished_.count_check();
     limit_.count_check();
@@ -70,8 +72,10 @@ void ShareChecks::on(const Moment& moment, const history::ShareTaken& event) {
           queue.loss_at(offset),
           about_record(moment, event.group, id, offset, "finished-record-stays-so",
                        fmt::format("it was {}, and {} got it", record.outcome, event.member)));
-    record = {
-        .holder = event.member, .deliveries = record.deliveries + 1, .leader = moment.header.node};
+    record = {.holder = event.member,
+              .deliveries = record.deliveries + 1,
+              .by_replaced = record.by_replaced,
+              .leader = moment.header.node};
     // A new leader does not know of deliveries that had not ended.
     const int most = queue.deliveries_max + std::max(queue.leaders - 1, 0);
     if (record.deliveries > most)
@@ -103,13 +107,41 @@ void ShareChecks::on(const Moment& moment, const history::ShareEnded& event) {
       record.may_return = false;
       continue;
     }
+    if (event.state == history::ShareEnded::kArchived) judge_reason(moment, event, offset);
     if (record.holder == event.member) record.holder.clear();
     if (event.state != history::ShareEnded::kAvailable) record.outcome = event.state;
   }
 }
 
+// A leader names its reason to archive a record, and the scenario and the log must bear it out. The
+// events of real brokers are inferred from their traffic, with these same rules.
+void ShareChecks::judge_reason(const Moment& moment, const history::ShareEnded& event,
+                               Offset offset) {
+  if (has_real_brokers_ || event.reason == history::kShareRejected) return;
+  const TopicPartition id{event.topic, event.partition};
+  Queue& queue = queues_[{event.group, id}];
+  const int deliveries = queue.records[offset].deliveries + queue.records[offset].by_replaced;
+  const bool is_gone = event.reason == history::kShareGone;
+  limit_.count_check();
+  if (is_gone ? offset < log_starts_[id] || with_gaps_.contains(event.topic)
+              : deliveries >= queue.deliveries_max)
+    return;
+  limit_.violated_unless(
+      queue.loss_at(offset),
+      about_record(moment, event.group, id, offset, "given-up-with-reason",
+                   is_gone ? "it was archived as deleted, but the log still has it"
+                           : fmt::format("it was given up after {} of {} deliveries", deliveries,
+                                         queue.deliveries_max)));
+}
+
+void ShareChecks::on(const Moment&, const history::LogStartMoved& event) {
+  Offset& start = log_starts_[{event.topic, event.partition}];
+  start = std::max(start, event.start_offset);
+}
+
 // Kafka also acquires the gaps between the batches of a compacted log. Our leaders do not.
 void ShareChecks::on(const Moment&, const history::LogCompacted& event) {
+  with_gaps_.insert(event.topic);
   if (!has_real_brokers_) return;
   Offset& end = compacted_ends_[{event.topic, event.partition}];
   end = std::max(end, event.end_offset);
@@ -185,6 +217,7 @@ void ShareChecks::on(const Moment& moment, const RecordsLost& lost) {
                       moment.header.time_ns, Excuse::kAny, queue.records.rbegin()->first + 1};
     }
   acked_.erase(lost.partition);
+  with_gaps_.insert(lost.partition.topic);
 }
 
 void ShareChecks::on(const Moment& moment, const history::TailStarted& event) {

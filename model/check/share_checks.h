@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,6 +27,10 @@ class ShareChecks final : public Checker {
   void on(const Moment& moment, const history::BrokerAcked& event);
   void on(const Moment&, const history::BrokerStarted&) { has_real_brokers_ = true; }
   void on(const Moment& moment, const history::LogCompacted& event);
+  void on(const Moment& moment, const history::LogStartMoved& event);
+  void on(const Moment&, const history::LogTransaction& event) {
+    if (!with_gaps_.contains(event.topic)) with_gaps_.insert(event.topic);
+  }
   void on(const Moment& moment, const history::LeaderBegan& event);
   void on(const Moment& moment, const history::NodeStarted& event);
   void on(const Moment& moment, const history::NodeCrashed& event);
@@ -48,6 +53,7 @@ class ShareChecks final : public Checker {
     bool is_confirmed = false;  // the worker knows that its verdict counts
     bool may_return = false;    // the present leader may not know the outcome
     int deliveries = 0;
+    int by_replaced = 0;  // further deliveries, by leaders that had been replaced
     int32_t leader = -1;  // of its last delivery
   };
   struct Queue {
@@ -77,6 +83,7 @@ class ShareChecks final : public Checker {
   };
 
   void set_started(const Moment& moment, int64_t started_ns);
+  void judge_reason(const Moment& moment, const history::ShareEnded& event, Offset offset);
   bool stands_still(const std::string& group, int64_t now_ns) const;
   void judge_end(const Moment& moment, const Place& place, const Queue& queue);
 
@@ -87,6 +94,8 @@ class ShareChecks final : public Checker {
   int64_t bound_ns_ = 0;
   bool has_real_brokers_ = false;
   std::map<TopicPartition, Offset> compacted_ends_;  // of real brokers only
+  std::map<TopicPartition, Offset> log_starts_;      // the highest of any replica
+  std::set<std::string> with_gaps_;  // topics that may have offsets without a deliverable record
   Judge one_holder_{"Sg1"};
   Judge finished_{"Sg2"};
   Judge limit_{"Sg3"};

@@ -8,7 +8,7 @@
 
 #include "model/check/account_keeper.h"
 #include "model/check/replica_checks.h"
-#include "model/harm/waits.h"
+#include "model/harm/balance_count.h"
 #include "model/load/client_load.h"
 #include "model/stalls/stall_finder.h"
 #include "model/stalls/task_stalls.h"
@@ -59,10 +59,9 @@ CheckSuite::CheckSuite(const Options& options)
   const bool is_cluster = options.scope == Scope::kCluster;
   parties_ = subscribed<Parties>(bus_, options_.setup.clients);
   records_ = subscribed<SentRecords>(bus_, options_.setup.clients, options.uncompacted_topics);
-  results_ = subscribed<Results>(bus_, *parties_, *records_);
-  receipts_ = std::make_unique<Receipts>(*parties_, *records_);
+  receipts_ = subscribed<Receipts>(bus_, *parties_, *records_);
+  results_ = subscribed<Results>(bus_, *parties_, *records_, *receipts_);
   waits_ = subscribed<Waits>(bus_, *parties_, *records_, *receipts_, options_.setup.least);
-  bus_.subscribe(*receipts_);
   client_load_ = subscribed<ClientLoad>(bus_, options_.setup.clients, *records_, *waits_);
   catch_ups_ = subscribed<CatchUps>(bus_, options_.setup.scale, *waits_);
   bottlenecks_ =
@@ -130,6 +129,14 @@ void CheckSuite::on(const Moment&, const history::FaultHealed& event) {
   active_faults_.erase(fault);
 }
 
+void CheckSuite::on(const Moment& moment, const history::NodeStopped&) {
+  waits_->note_exit(moment);
+}
+
+void CheckSuite::on(const Moment& moment, const history::RecordsUnsent& event) {
+  records_->note_unsent(moment, event.records);
+}
+
 void CheckSuite::on(const Moment& moment, const history::RunEnded& event) {
   is_unread_ = event.reason == history::RunEnded::kUnread;
   has_ended_ = event.reason == history::RunEnded::kDone || is_unread_;
@@ -175,9 +182,12 @@ void CheckSuite::measure(CheckReport& report) const {
   RecordCounts records = records_->count(now_ns_);
   account_->prove_losses(clients(), partitions_, records);
   const std::vector<WantedRecords> wanted = records_->wanted(records.fates);
-  const WaitCounts waits = waits_->count(wanted);
-  report.account = account_->close(clients(), records, receipts_->count(wanted, now_ns_), waits,
-                                   results_->count(records, wanted));
+  std::map<int32_t, ReadCounts> reads = receipts_->settle(wanted, now_ns_);
+  Balances balances = count_balances(*receipts_, *waits_, wanted, now_ns_);
+  const WaitCounts waits = waits_->count(wanted, balances.overdue);
+  report.account = account_->close(
+      clients(), records, waits,
+      {std::move(reads), std::move(balances.clients), results_->count(records, wanted)});
   std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
   for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
   report.lag_max_ns = waits.lag_max_ns;
@@ -194,6 +204,8 @@ void CheckSuite::measure(CheckReport& report) const {
   report.timeline.racks = options_.setup.racks;
   report.load = load();
   if (report.load.scale.is_on()) scale_back(options_.setup.clients, report);
+  for (const ClientAccount& client : report.account)
+    if (client.unsent > 0) report.load.unsent[client.name] = static_cast<int64_t>(client.unsent);
 }
 
 // A run begins with empty logs, so its copies are short. A page cache can hide the disk from such a
@@ -231,7 +243,7 @@ Load CheckSuite::load() const {
             bottlenecks_->list(started_ns),
             catch_ups_->list(),
             client_load_->lags(),
-            client_load_->unsent(),
+            {},
             options_.setup.scale,
             started_ns,
             bottlenecks_->busiest()};

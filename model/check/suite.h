@@ -95,6 +95,8 @@ class CheckSuite final : public sim::EventObserver {
   void on(const Moment& moment, const history::NodeCrashed& event);
   void on(const Moment& moment, const history::FaultInjected& event);
   void on(const Moment& moment, const history::FaultHealed& event);
+  void on(const Moment& moment, const history::NodeStopped&);
+  void on(const Moment& moment, const history::RecordsUnsent& event);
   void on(const Moment& moment, const history::RunEnded& event);
 
  private:

@@ -12,6 +12,10 @@ namespace {
 
 std::string why_undecided(const CheckReport& report) {
   if (!report.doubts.empty()) return report.doubts.front();
+  for (const ClientAccount& client : report.account)
+    if (!client.is_even())
+      return fmt::format("the counts of {} do not add up, which is a bug in Faultline",
+                         client.name);
   // The exit code of a program is a test, too.
   if (!report.untested.empty() && report.property("A1") == nullptr) return report.untested;
   for (const PropertyResult& result : report.properties)
@@ -36,9 +40,7 @@ bool CheckReport::has_harm() const {
   const auto is_unseen = [](const ClientAccount& each) {
     return std::max(each.unseen_ns, each.unsure_reads_ns) >= kStallMinNs;
   };
-  return harm() != Harm{} || !stalls.empty() || !load.unsent.empty() ||
-         (failover && failover->sum_of(&Failover::Mover::read_twice) > 0) ||
-         std::ranges::any_of(account, is_unseen) ||
+  return harm() != Harm{} || !stalls.empty() || std::ranges::any_of(account, is_unseen) ||
          std::ranges::any_of(properties,
                              [](const PropertyResult& each) { return !each.permissions.empty(); });
 }

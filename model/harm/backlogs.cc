@@ -19,8 +19,15 @@ int64_t Waits::age_at(const Line& line, Offset offset) const {
 
 int64_t Waits::age_of(const Line& line) const {
   if (!line.sent_ns.empty()) return now_ns_ - *line.sent_ns.begin();
-  const bool is_waiting = line.activity == Activity::kReads && line.since_ns >= 0;
-  return is_waiting ? age_at(line, line.position) : 0;
+  if (line.activity != Activity::kReads || line.since_ns < 0) return 0;
+  if (line.position >= logs_[line.log->number].end) return now_ns_ - line.since_ns;
+  return age_at(line, line.position) - std::min(commit_delay_of(line), now_ns_ - line.since_ns);
+}
+
+int64_t Waits::lag_of(const Line& line) const {
+  if (line.activity != Activity::kReads || line.since_ns < 0) return 0;
+  const LogState& log = logs_[line.log->number];
+  return (log.end + std::ssize(log.unplaced) - line.position) * line.setup->stands_for;
 }
 
 void Waits::note_age(Line& line, int64_t age_ns) {
@@ -45,7 +52,8 @@ void Waits::keep_backlog(Line& line, bool is_endless) {
   if (line.backlog.age_ns == 0) return;
   Backlog backlog = std::exchange(line.backlog, {});
   if (line.since_ns >= 0)
-    backlog.stalled_ns = std::max(backlog.stalled_ns, now_ns_ - line.since_ns);
+    backlog.stalled_ns =
+        std::max(backlog.stalled_ns, now_ns_ - line.since_ns - commit_delay_of(line));
   if (backlog.age_ns < (line.activity == Activity::kReads ? least_.lag_ns : least_.write_ns) ||
       backlog.age_ns <= backlog.stalled_ns + backlog.stalled_ns / 4)
     return;
@@ -54,54 +62,48 @@ void Waits::keep_backlog(Line& line, bool is_endless) {
       logs_[line.log->number].end - line.position < backlog.inherited)
     return;
   counts_.waits.push_back({.line = line.number,
-                           .from_ns = backlog.from_ns,
+                           .from_ns = std::min(backlog.began_ns, backlog.from_ns),
                            .length_ns = backlog.age_ns,
                            .is_endless = is_endless,
-                           .backlog_ns = std::min(backlog.began_ns, backlog.from_ns)});
+                           .worst_ns = backlog.from_ns + backlog.age_ns,
+                           .drained_ns = now_ns_,
+                           .is_by_commits = line.basis == Line::Basis::kCommits});
 }
 
-// Returns how many records beyond its position a reader still waits for, and sets the age of the
-// oldest record that it waits for. Drops a wait for records that turned out to be lost or aborted.
-uint64_t Waits::close_reads(Line& line, const WantedRecords& wanted, int64_t& age_ns) {
-  age_ns = 0;
+// Returns the age of the oldest record for which a reader still waits. Drops a wait for records
+// that turned out to be lost or aborted.
+int64_t Waits::close_reads(Line& line, const WantedRecords& wanted, const Overdue& overdue) {
   const PartyState& party = state_of(*line.party);
+  const Receipts::Progress& progress = *line.progress;
   if (party.wanting.empty()) {
     // The program has closed its consumer but runs on, on purpose or after an error.
     if (party.left_ns >= 0)
       note_unsure(*line.party, std::min(now_ns_ - party.left_ns, age_at(line, line.position)));
     return 0;
   }
-  // It has fetched on without committing, as librdkafka does for a program that hangs.
-  if (const int64_t length_ns = now_ns_ - party.uncommitted_ns;
-      setup_of(line).is_opaque() && party.commits > 0 && party.uncommitted_ns >= 0 &&
-      length_ns > 3 * party.commit_delay_ns)
-    note_unsure(*line.party, length_ns);
-  // A program that has just committed far behind its fetches has not processed the rest.
-  if (line.is_ahead && now_ns_ - line.commit.time_ns < kStallMinNs &&
-      age_at(line, line.commit.offset) >= 2 * kStallMinNs) {
-    const auto first =
-        std::ranges::lower_bound(wanted, line.commit.offset, {}, &WantedRecord::offset);
-    if (first != wanted.end())
-      age_ns = age_at(line, first->offset) - (now_ns_ - line.commit.time_ns);
-    return static_cast<uint64_t>(wanted.end() - first);
+  const auto first = overdue.find({line.party->number, line.log->number});
+  const Offset late = first == overdue.end() ? INT64_MAX : first->second;
+  if (progress.reader->is_guessed() && !progress.open.empty() && !line.is_inferred) {
+    const int64_t idle_ns = now_ns_ - std::max(progress.committed_ns,
+                                               progress.receipts.at(progress.open.front()).time_ns);
+    const bool has_stopped = idle_ns > progress.reader->commit_patience_ns();
+    if (late < line.position) fall_back(line);
+    if (has_stopped && late < progress.end && !line.stuck) line.stuck = {late, 1};
+    if (has_stopped && late == INT64_MAX && progress.end - 1 != progress.committed)
+      note_unsure(*line.party, idle_ns);
   }
   auto next = std::ranges::lower_bound(wanted, line.position, {}, &WantedRecord::offset);
-  while (line.is_queue && next != wanted.end() && next->is_deleted) ++next;  // it has skipped them
-  if (next == wanted.end() || next->offset >= logs_[line.log->number].end) line.since_ns = -1;
-  if (line.since_ns >= 0 && line.is_inferred) {
+  while (line.is_queue() && next != wanted.end() && next->is_deleted) ++next;  // it skipped them
+  if (next == wanted.end() || next->offset >= logs_[line.log->number].end ||
+      (line.basis == Line::Basis::kCommits && late == INT64_MAX && !line.stuck))
+    line.since_ns = -1;
+  if (line.since_ns >= 0 && line.is_inferred && !line.stuck) {
     note_unsure(*line.party, now_ns_ - line.since_ns);
     return 0;
   }
-  if (line.since_ns >= 0) age_ns = age_at(line, next->offset);
-  for (auto record = wanted.begin(); line.is_queue && record != next; ++record) {
-    const Receipts::Receipt receipt = receipts_.at(*line.party, *line.log, record->offset);
-    if (!receipt.is_of(record->digest) || receipt.is_finished || receipt.is_last ||
-        record->is_deleted)
-      continue;
-    age_ns = age_at(line, record->offset);
-    break;
-  }
-  return line.since_ns < 0 ? 0 : static_cast<uint64_t>(wanted.end() - next);
+  if (line.is_queue() && late < line.position) return age_at(line, late);
+  if (line.since_ns < 0) return 0;
+  return age_at(line, next->offset) - std::min(commit_delay_of(line), now_ns_ - line.since_ns);
 }
 
 void Waits::note_unsure(const Party& party, int64_t length_ns) {
@@ -109,27 +111,24 @@ void Waits::note_unsure(const Party& party, int64_t length_ns) {
   unsure_ns = std::max(unsure_ns, length_ns);
 }
 
-WaitCounts Waits::count(const std::vector<WantedRecords>& wanted) const {
-  return Waits(*this).close(wanted);
+WaitCounts Waits::count(const std::vector<WantedRecords>& wanted, const Overdue& overdue) const {
+  return Waits(*this).close(wanted, overdue);
 }
 
-WaitCounts Waits::close(const std::vector<WantedRecords>& wanted) && {
-  std::map<uint32_t, uint64_t> left;  // by party
-  std::set<uint32_t> behind;
+WaitCounts Waits::close(const std::vector<WantedRecords>& wanted, const Overdue& overdue) && {
   for (Line& line : lines_) {
-    int64_t age_ns = line.is_sure() ? age_of(line) : 0;
-    if (line.activity == Activity::kReads) {
-      left[line.party->number] += close_reads(line, wanted[line.log->number], age_ns);
-      if (age_ns >= kStallMinNs + setup_of(line).fetch_wait_ns) behind.insert(line.party->number);
-    }
+    int64_t age_ns = line.state() == Line::State::kWaiting ? age_of(line) : 0;
+    if (line.activity == Activity::kReads)
+      age_ns = close_reads(line, wanted[line.log->number], overdue);
     if (age_ns > 0) note_age(line, age_ns);
     end(&line, /*is_served=*/false);
     keep_backlog(line,
                  age_ns >= (line.activity == Activity::kReads ? least_.lag_ns : least_.write_ns));
   }
-  for (const uint32_t party : behind)
-    counts_.left_unread[parties_.clients().at(parties_.all()[party].clients.front()).name] +=
-        left[party];
+  for (const Wait& wait : counts_.waits) {
+    ASSERT_OP(wait.length_ns, >=, 0);
+    ASSERT_OP(wait.to_ns(), <=, now_ns_);
+  }
   counts_.silences = silences();
   return std::move(counts_);
 }

@@ -11,14 +11,26 @@
 
 namespace faultline::check {
 
+// What shows that a reader has finished a record.
+enum class Finish : uint8_t {
+  kFetch,   // its work takes no time
+  kWork,    // WorkBegan, and the length of that work
+  kReport,  // RecordProcessed or ShareWorked
+  kCommit,  // a successful commit; for a program that never commits, the fetch
+};
+
 // A setting that is unknown, as for a user's program, is 0.
 struct ClientSetup {
   // Returns whether only its traffic shows what it reads, and in which groups.
   bool is_opaque() const { return is_program && topics.empty() && partitions.empty(); }
+  // Returns whether its wait for a record ends with the fetch, and not when the work on it begins.
+  bool reads_at_once() const { return record_ns == 0; }
 
   std::string name;
   bool is_program = false;  // its events are derived from its traffic
   bool is_processor = false;
+  Finish finish = is_program ? Finish::kCommit : Finish::kFetch;
+  bool has_stop = false;              // otherwise only a fault or an error ends it
   bool is_service = false;            // a program that must finish all its inputs
   std::string library{};              // that a shipped driver uses; otherwise empty
   std::string writes{};               // the first topic of a producer
@@ -37,6 +49,7 @@ struct ClientSetup {
   int64_t poll_interval_ns = 0;
   int64_t commit_interval_ns = 0;  // if it commits automatically
   int64_t record_ns = 0;           // the time that it works on each record
+  int64_t gap_ns = 0;              // the mean time between the records of a built-in producer
   int64_t first_send_ns = 0;       // how late after its start a producer may have its first record
   int64_t deliveries_max = 0;      // of a worker of a queue (KIP-932); otherwise 0
   bool starts_at_end = true;  // false: it wants all records, as with auto.offset.reset=earliest

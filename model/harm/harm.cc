@@ -5,6 +5,10 @@
 
 namespace faultline::check {
 
+std::string HarmKind::text(std::string_view amount) const {
+  return fmt::format("{} {}{} {}", amount, noun, amount == "1" ? "" : "s", rest);
+}
+
 std::string harm_json(const Harm& harm) {
   std::string json;
   for (const HarmKind& kind : kHarmKinds)

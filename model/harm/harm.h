@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Harm: how many records and clients of a run were harmed, whether or not that was permitted.
+// kHarmKinds is the only list of its kinds; headlines, limits, symptoms and figures follow from it.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string>
@@ -16,27 +18,105 @@ struct Harm {
   uint64_t processed_twice = 0;   // inputs with several committed results
   uint64_t dropped = 0;           // inputs without a result, which their reader has passed
   uint64_t aborted_but_read = 0;  // with read_committed
-  uint64_t never_processed = 0;   // skipped, or still waiting for a reader that is far behind
+  uint64_t never_processed = 0;   // see Balance::missed()
   uint64_t clients_ended = 0;     // with an error
   uint64_t not_read_back = 0;     // acked, but the last reader could not look for them
+  uint64_t unsent = 0;            // overdue when their producer ended
+  uint64_t finished_again = 0;    // records that one reader has finished several times
+  uint64_t out_of_order = 0;      // stored behind a record that was sent later
 
   bool operator==(const Harm&) const = default;
 };
 
 struct HarmKind {
+  struct Limit {
+    std::string_view key;      // in `expect`; kinds with the same key are added up
+    std::string_view rule;     // see model/check/rules.h
+    std::string_view subject;  // of its finding
+    std::string_view outcome;  // continues "3 records were"
+  };
+
+  std::string text(std::string_view amount) const;  // "3 records stored again"
+
   uint64_t Harm::* count;
-  std::string_view key;  // in JSON
+  std::string_view key;    // in JSON
+  std::string_view label;  // of its headline
+  std::string_view noun;
+  std::string_view rest;
+  Limit limit;
+  std::string_view symptom;
+  std::string_view figure;      // its row in `compare`
+  std::string_view effect;      // continues "4 of 15 runs"
+  std::string_view property{};  // the id of the checker that may know the cause
+  bool is_mild = false;         // a stall is worse
 };
+
+// The worst come first. Result files store figures by position, so add new kinds at the end.
+// clang-format off
 inline constexpr std::array kHarmKinds = {
-    HarmKind{&Harm::lost, "lost"},
-    HarmKind{&Harm::refused, "refused"},
-    HarmKind{&Harm::doubled, "doubled"},
-    HarmKind{&Harm::processed_twice, "processed_twice"},
-    HarmKind{&Harm::dropped, "dropped"},
-    HarmKind{&Harm::aborted_but_read, "aborted_but_read"},
-    HarmKind{&Harm::never_processed, "never_processed"},
-    HarmKind{&Harm::clients_ended, "clients_ended"},
-    HarmKind{&Harm::not_read_back, "not_read_back"},
+    HarmKind{&Harm::lost, "lost", "LOST", "record", "acknowledged, but missing",
+             {"lost_max", "losses-within-limit", "producers", "lost"},
+             "lost", "lost", "lose records", "H2"},
+    HarmKind{&Harm::refused, "refused", "REFUSED", "record", "failed or in doubt",
+             {"refused_max", "refusals-within-limit", "producers", "refused or in doubt"},
+             "refused", "refused", "fail to send records"},
+    HarmKind{&Harm::doubled, "doubled", "DOUBLED", "record", "stored again",
+             {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},
+             "duplicated", "doubled", "write records twice", "H3"},
+    HarmKind{&Harm::processed_twice, "processed_twice", "REPEATED", "input", "with more than one committed result",
+             {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},
+             "duplicated", "processed twice", "repeat results", "T3"},
+    HarmKind{&Harm::dropped, "dropped", "DROPPED", "input", "without a result",
+             {"dropped_max", "drops-within-limit", "inputs", "dropped"},
+             "dropped", "dropped", "drop inputs"},
+    HarmKind{&Harm::aborted_but_read, "aborted_but_read", "ABORTED", "aborted record", "read as committed",
+             {"aborted_read_max", "aborted-within-limit", "consumers", "read as committed"},
+             "aborted", "aborted but read", "deliver aborted records", "T1"},
+    HarmKind{&Harm::never_processed, "never_processed", "UNREAD", "record", "never processed",
+             {"skipped_max", "skipped-within-limit", "consumers", "skipped or left unprocessed"},
+             "unread", "never processed", "leave records unprocessed", "Sg4"},
+    HarmKind{&Harm::clients_ended, "clients_ended", "ENDED", "client", "with an error",
+             {"ended_max", "ends-within-limit", "clients", "ended by an error"},
+             "ended", "ended", "end a client"},
+    HarmKind{&Harm::not_read_back, "not_read_back", "UNCHECKED", "acknowledged record", "that could not be read back",
+             {"unchecked_max", "unchecked-within-limit", "producers", "out of reach at the end"},
+             "unchecked", "unchecked", "leave records unchecked", "L1"},
+    HarmKind{&Harm::unsent, "unsent", "UNSENT", "record", "due, but never sent",
+             {"unsent_max", "unsent-within-limit", "producers", "due, but never sent"},
+             "unsent", "unsent", "leave records unsent", "", true},
+    HarmKind{&Harm::finished_again, "finished_again", "REREAD", "record", "processed more than once",
+             {"read_twice_max", "read-twice-within-limit", "consumers", "read twice"},
+             "went back", "finished again", "process records again", "", true},
+    HarmKind{&Harm::out_of_order, "out_of_order", "REORDERED", "record", "stored behind a later one",
+             {"out_of_order_max", "order-within-limit", "producers", "stored out of order"},
+             "out of order", "out of order", "reorder records", "H4", true},
+};
+// clang-format on
+static_assert(sizeof(Harm) == kHarmKinds.size() * sizeof(uint64_t), "each count needs a row");
+
+constexpr const HarmKind& kind_of(uint64_t Harm::* count) {
+  return *std::ranges::find(kHarmKinds, count, &HarmKind::count);
+}
+
+// Returns the first kind that has the same limit.
+constexpr const HarmKind& first_with_limit_of(const HarmKind& kind) {
+  return *std::ranges::find(kHarmKinds, kind.limit.key,
+                            [](const HarmKind& each) { return each.limit.key; });
+}
+
+// The greatest counts that a scenario permits; -1: any number.
+class HarmLimits {
+ public:
+  constexpr HarmLimits() { values_.fill(-1); }
+  int64_t& operator[](uint64_t Harm::* count) { return values_[index_of(count)]; }
+  int64_t operator[](uint64_t Harm::* count) const { return values_[index_of(count)]; }
+
+ private:
+  static size_t index_of(uint64_t Harm::* count) {
+    return static_cast<size_t>(&first_with_limit_of(kind_of(count)) - kHarmKinds.data());
+  }
+
+  std::array<int64_t, kHarmKinds.size()> values_{};
 };
 
 std::string harm_json(const Harm& harm);

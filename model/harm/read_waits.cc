@@ -1,26 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
-// The waits of readers: for records that other clients have seen, and for their commits.
+// The waits of readers: for records that were acked, or that other clients have seen.
 #include <algorithm>
 
 #include "model/harm/waits.h"
 
 namespace faultline::check {
 
-void Waits::grow(const SeenLog& log, Offset end) {
-  LogState& state = state_of(log);
-  if (end <= state.end || log.is_doomed) return;
-  state.end = end;
-  state.ends.emplace_back(end, now_ns_);
-  if (!std::exchange(state.has_readers, true))
-    for (const std::string& name : {log.name.topic, "=" + log.name.to_string()})
-      if (readers_.contains(name))
-        for (const int32_t node : readers_[name])
-          line_of(*parties_.reader_of({{.node = node}}), Activity::kReads, &log);
-  for (const size_t number : state.lines)
-    if (lines_[number].activity == Activity::kReads) await(lines_[number]);
+void Waits::add_readers(const SeenLog& log) {
+  if (std::exchange(state_of(log).has_readers, true)) return;
+  for (const std::string& name : {log.name.topic, "=" + log.name.to_string()})
+    if (readers_.contains(name))
+      for (const int32_t node : readers_[name])
+        line_of(*parties_.reader_of({{.node = node}}), Activity::kReads, &log);
 }
 
-// The records from this offset on were lost, so a wait for them alone was none.
+void Waits::grow(const SeenLog& log, Offset end, int64_t time_ns) {
+  LogState& state = state_of(log);
+  if (end <= state.end || log.is_doomed) return;
+  add_readers(log);
+  const Offset before = std::exchange(state.end, end);
+  state.ends.emplace_back(end, time_ns);
+  // Earlier records with acks=0 were lost. Those of other producers may arrive a little later.
+  while (!state.unplaced.empty() && state.unplaced.front().second < time_ns - kSecondNs)
+    state.unplaced.pop_front();
+  for (const size_t number : state.lines) {
+    Line& line = lines_[number];
+    if (line.activity != Activity::kReads) continue;
+    if (line.since_ns >= 0 && line.position >= before)
+      line.since_ns = std::max(line.since_ns, time_ns);
+    await(line);
+  }
+}
+
+void Waits::place(const SeenLog& log, const history::Polled& event) {
+  constexpr ptrdiff_t kSearchedMax = 4096;
+  auto& unplaced = state_of(log).unplaced;
+  for (const history::PolledRecord& record : event.records) {
+    if (unplaced.empty()) return;
+    const auto last = unplaced.begin() + std::min(std::ssize(unplaced), kSearchedMax);
+    const auto found = std::ranges::find(unplaced.begin(), last, record.digest,
+                                         &std::pair<uint64_t, int64_t>::first);
+    if (found == last) continue;
+    const int64_t sent_ns = found->second;
+    unplaced.erase(found);
+    grow(log, next_offset(record.offset), sent_ns);
+  }
+  // If the log has no more, old records were lost, even if later ones had the same value.
+  if (next_offset(event.records.back().offset) >= event.high_watermark)
+    while (!unplaced.empty() && unplaced.front().second < now_ns_ - kSecondNs) unplaced.pop_front();
+}
+
 void Waits::cut(const SeenLog& log, Offset from) {
   if (from == INT64_MAX) return;
   LogState& state = state_of(log);
@@ -39,9 +68,10 @@ void Waits::cut(const SeenLog& log, Offset from) {
 void Waits::await(Line& line) {
   const Offset end = logs_[line.log->number].end;
   const PartyState& party = state_of(*line.party);
-  if (line.position >= end || line.since_ns >= 0) return;
+  if (line.since_ns >= 0 || (line.position >= end && logs_[line.log->number].unplaced.empty()))
+    return;
   // A new queue ignores the records from before its start.
-  if (!line.is_queue && setup_of(line).deliveries_max > 0 && setup_of(line).starts_at_end &&
+  if (!line.is_queue() && line.setup->deliveries_max > 0 && line.setup->starts_at_end &&
       (party.wanting.empty() || now_ns_ < party.wanted_ns + kStartsWithinNs))
     line.position = end;
   else if (line.is_open && !party.wanting.empty())
@@ -53,8 +83,8 @@ void Waits::read(const Moment& moment, const SeenLog& log, Offset end, int64_t w
   const Party* const party = parties_.reader_of(moment);
   Line* const line = party == nullptr ? nullptr : find_line(*party, Activity::kReads, &log);
   if (line == nullptr) return;
-  if (end > line->position) {
-    if (line->since_ns >= 0 && !line->is_ahead) note_age(*line, age_of(*line));
+  if (end > line->position && line->basis == Line::Basis::kFetches) {
+    if (line->since_ns >= 0) note_age(*line, age_of(*line));
     line->position = end;
     this->end(line);
     note_progress(Activity::kReads);
@@ -65,19 +95,17 @@ void Waits::read(const Moment& moment, const SeenLog& log, Offset end, int64_t w
 
 // --- consumers ---
 
-bool Waits::reads_at_once(const Moment& moment) {
-  const ClientSetup& setup = *parties_.setup_of(moment);
-  return setup.is_program ? !state_of(*parties_.reader_of(moment)).reports_work
-                          : setup.record_ns == 0;
-}
-
-// The fetches of a driver run ahead of its work.
 void Waits::on(const Moment& moment, const history::PositionReset& event) {
-  if (parties_.setup_of(moment) == nullptr || !state_of(*parties_.reader_of(moment)).reports_work)
-    return;
+  const ClientSetup* const setup = parties_.setup_of(moment);
+  if (setup == nullptr) return;
   const SeenLog& log = records_.log(event.topic, event.partition);
-  const Receipts::Receipt before = receipts_.at(*parties_.reader_of(moment), log, event.offset - 1);
-  if (before.times == 0) read(moment, log, std::min(event.offset, state_of(log).end));
+  Line* const line = find_line(*parties_.reader_of(moment), Activity::kReads, &log);
+  if (line == nullptr) return;
+  note_return(*line);
+  // The fetches of a driver run ahead of its work, so only a jump moves its position.
+  if (setup->is_program && !setup->reads_at_once() &&
+      line->progress->receipts.at(event.offset - 1).times == 0)
+    read(moment, log, std::min(event.offset, state_of(log).end));
 }
 
 // The groups and topics of a user's program are known only now.
@@ -106,8 +134,14 @@ void Waits::on(const Moment& moment, const history::GroupRevoked& event) {
   const ClientSetup* const setup = parties_.setup_of(moment);
   if (setup == nullptr || !setup->is_opaque() || event.reason != "left") return;
   const Party& party = *parties_.reader_of(moment);
-  state_of(party).wanting.erase({moment.header.node, moment.header.entity});
-  state_of(party).left_ns = now_ns_;
+  PartyState& state = state_of(party);
+  state.wanting.erase({moment.header.node, moment.header.entity});
+  // A stuck program may close its consumer after each failure, and open a new one.
+  if (std::ranges::any_of(state.lines,
+                          [&](size_t number) { return lines_[number].stuck.fetches > 2; }))
+    state.wanting.insert({moment.header.node, 0});
+  else
+    state.left_ns = now_ns_;
   leave(party);
 }
 
@@ -122,33 +156,34 @@ void Waits::on(const Moment& moment, const history::FetchSent& event) {
     line.is_open = true;
     line.sign_ns = now_ns_;
   }
-  if (!setup->is_program || reads_at_once(moment))
+  if (!setup->is_program || setup->reads_at_once())
     read(moment, log, std::min(event.offset, state_of(log).end));
 }
 
 void Waits::on(const Moment& moment, const history::Polled& event) {
   const ClientSetup* const setup = parties_.setup_of(moment);
-  if (setup == nullptr || event.records.empty()) return;
+  if (event.records.empty()) return;
   const SeenLog& log = *records_.step().log;
-  cut(log, records_.step().replaced);
+  if (setup != nullptr) cut(log, records_.step().replaced);
+  place(log, event);
+  if (setup == nullptr) return;
   const Offset end = next_offset(event.records.back().offset);
-  grow(log, end);  // with acks=0, or before the ack
+  grow(log, end, now_ns_);  // before the ack
   // A program outside any group wants more only if it fetches again.
   Line* const line = find_line(*parties_.reader_of(moment), Activity::kReads, &log);
   if (line != nullptr && line->is_inferred) line->is_open = false;
-  if (reads_at_once(moment)) read(moment, log, end);
+  if (setup->reads_at_once()) read(moment, log, end);
 }
 
 void Waits::on(const Moment& moment, const history::PassedOver& event) {
   const ClientSetup* const setup = parties_.setup_of(moment);
-  if (setup != nullptr && reads_at_once(moment))
+  if (setup != nullptr && setup->reads_at_once())
     read(moment, records_.log(event.topic, event.partition), event.end_offset);
 }
 
 void Waits::on(const Moment& moment, const history::WorkBegan& event) {
   const Party* const party = parties_.reader_of(moment);
   if (party == nullptr) return;
-  state_of(*party).reports_work = parties_.setup_of(moment)->is_program;
   // It sends no commit while it works.
   Line* const commits = find_line(*party, Activity::kCommits, nullptr);
   if (commits != nullptr && commits->since_ns > now_ns_)
@@ -157,7 +192,7 @@ void Waits::on(const Moment& moment, const history::WorkBegan& event) {
     read(moment, records_.log(each.topic, each.partition), each.offset, event.duration_ns);
 }
 
-// --- queues ---
+// --- share groups ---
 
 void Waits::on(const Moment& moment, const history::ShareReceived& event) {
   const Party* const party = parties_.reader_of(moment);
@@ -166,12 +201,12 @@ void Waits::on(const Moment& moment, const history::ShareReceived& event) {
   cut(log, records_.step().replaced);
   const Offset end = next_offset(event.records.back().offset);
   Line& line = line_of(*party, Activity::kReads, &log);
-  line.is_queue = true;
-  grow(log, end);
+  place(log, {.high_watermark = INT64_MAX, .records = event.records});
+  grow(log, end, now_ns_);
   // A record that no worker has finished waits until it is delivered again.
   for (const history::PolledRecord& record : event.records) {
-    const Receipts::Receipt receipt = receipts_.at(*party, log, record.offset);
-    if (record.offset >= line.position || (receipt.is_of(record.digest) && receipt.is_finished))
+    if (record.offset >= line.position ||
+        line.progress->at(record.offset, record.digest).finishes > 0)
       continue;
     note_age(line, age_at(line, record.offset));
     break;
@@ -184,8 +219,8 @@ void Waits::on(const Moment& moment, const history::ShareWorked& event) {
   const Party* const party = parties_.reader_of(moment);
   const SeenLog& log = records_.log(event.topic, event.partition);
   Line* const line = party == nullptr ? nullptr : find_line(*party, Activity::kReads, &log);
-  if (line == nullptr || receipts_.at(*party, log, event.start).is_finished) return;
-  const int64_t age_ns = age_at(*line, event.start) - setup_of(*line).record_ns;
+  if (line == nullptr || line->progress->receipts.at(event.start).finishes > 1) return;
+  const int64_t age_ns = age_at(*line, event.start) - line->setup->record_ns;
   if (age_ns >= least_.lag_ns / 4) note_age(*line, age_ns);
 }
 
@@ -193,71 +228,6 @@ void Waits::on(const Moment& moment, const history::ShareWorked& event) {
 void Waits::on(const Moment& moment, const history::ShareHeard& event) {
   if (event.what == history::ShareHeard::kFinished)
     read(moment, records_.log(event.topic, event.partition), event.end);
-}
-
-// --- commits ---
-
-// Without a coordinator, a client does not even send the commit that is due. A program is expected
-// to commit as soon as it has always done.
-void Waits::expect_commit(const Party& party, const ClientSetup& client, int64_t work_ns) {
-  constexpr int64_t kCommitsMin = 2;
-  PartyState& state = state_of(party);
-  if (state.uncommitted_ns < 0) state.uncommitted_ns = now_ns_;
-  const bool is_regular =
-      client.is_program && state.commits >= kCommitsMin && state.commit_delay_ns < kStallMinNs;
-  Line* const known = find_line(party, Activity::kCommits, nullptr);
-  if (known != nullptr && !known->is_open) known->sign_ns = now_ns_;
-  if (client.commit_interval_ns == 0 && !is_regular) return;
-  Line& line = line_of(party, Activity::kCommits, nullptr);
-  begin(line, now_ns_ + std::max({client.commit_interval_ns, work_ns,
-                                  is_regular ? state.commit_delay_ns : 0}));
-  line.is_open = true;
-}
-
-// librdkafka fetches far ahead of its program. Only commits show how old the next record is. After
-// an outage it sends old commits in a burst, so it takes two regular ones in a row.
-void Waits::note_processed(const Party& party, const history::GroupOffset& offset) {
-  Line* const line =
-      find_line(party, Activity::kReads, &records_.log(offset.topic, offset.partition));
-  if (line == nullptr || line->is_inferred) return;
-  const int64_t age_ns = offset.offset < line->position ? age_at(*line, offset.offset) : 0;
-  const Commit before =
-      std::exchange(line->commit, {offset.offset, now_ns_, age_ns >= least_.lag_ns / 4});
-  const bool is_regular =
-      offset.offset > before.offset && now_ns_ - before.time_ns >= kSecondNs / 2;
-  const bool was_ahead = line->is_ahead;
-  line->is_ahead = line->commit.is_old && (was_ahead || (before.is_old && is_regular));
-  if ((line->is_ahead && is_regular) || (was_ahead && !line->is_ahead)) note_age(*line, age_ns);
-  line->was_ahead |= line->is_ahead;
-}
-
-void Waits::on(const Moment& moment, const history::CommitSent& event) {
-  const Party* const party = parties_.reader_of(moment);
-  if (party == nullptr) return;
-  Line& line = line_of(*party, Activity::kCommits, nullptr);
-  if (parties_.setup_of(moment)->is_program && reads_at_once(moment))
-    for (const history::GroupOffset& each : event.offsets) note_processed(*party, each);
-  PartyState& state = state_of(*party);
-  const int64_t delay_ns = now_ns_ - std::exchange(state.uncommitted_ns, -1);
-  const bool is_late = line.since_ns >= 0 && now_ns_ - line.since_ns >= kStallMinNs;
-  if (delay_ns <= now_ns_ && !is_late) {
-    ++state.commits;
-    state.commit_delay_ns = std::max(state.commit_delay_ns, delay_ns);
-  }
-  ask(&line);
-}
-
-void Waits::on(const Moment& moment, const history::CommitAnswered& event) {
-  const Party* const party = parties_.reader_of(moment);
-  if (party == nullptr) return;
-  Line& line = line_of(*party, Activity::kCommits, nullptr);
-  line.sign_ns = now_ns_;
-  if (event.error.empty()) {
-    end(&line);
-    note_progress(Activity::kCommits);
-  } else {
-    line.is_open = parties_.setup_of(moment)->commit_interval_ns > 0 && line.since_ns >= 0;
-  }
 }
 
 }  // namespace faultline::check

@@ -148,6 +148,10 @@ WantedRecords wanted_in(const SeenLog& log, const std::vector<Fate::Kind>& fates
     if (record.offset >= 0 && !record.is_deleted &&
         log.offsets.at(record.offset).digest == record.digest)
       acked[record.offset] = &record;
+  IndexedMap<uint64_t, int64_t> unplaced;  // with acks=0: when each value was first sent out
+  for (const SentRecord& record : log.records)
+    if (record.offset < 0 && record.acked_ns >= 0)
+      unplaced.try_emplace(record.digest, record.acked_ns);
   WantedRecords wanted;
   // In a plain log, each deleted offset had a record, even if no client has seen it.
   const bool is_plain = !log.may_compact && !log.has_transactions;
@@ -169,7 +173,10 @@ WantedRecords wanted_in(const SeenLog& log, const std::vector<Fate::Kind>& fates
         (seen.is_withheld && !seen.is_delivered) ||
         (record != nullptr && record->transaction == TransactionEnd::kAborted))
       return;
-    wanted.push_back({offset, seen.digest, record == nullptr ? -1 : record->acked_ns, is_deleted});
+    const int64_t acked_ns = record != nullptr                ? record->acked_ns
+                             : unplaced.contains(seen.digest) ? unplaced.at(seen.digest)
+                                                              : -1;
+    wanted.push_back({offset, seen.digest, acked_ns, is_deleted});
   });
   add_unseen(log.start);
   return wanted;

@@ -67,22 +67,24 @@ class Results::Count {
   // A reader has passed what it has committed. Without commits, it has passed what comes before an
   // input with a result, or else what it has read.
   void add_inputs(const Place& place, const WantedRecords& wanted) {
-    const Steps& steps = source_.has_commits ? place.commits : place.reads;
-    Offset passed = place.committed;
-    if (!source_.has_commits && !source_.is_followed && !steps.empty()) passed = steps.back().first;
+    const Receipts::Progress* const progress = place.progress;
+    const bool has_commits = std::ranges::any_of(
+        source_.places, [](const auto& each) { return each.second.progress->committed >= 0; });
+    Offset passed = -1;
+    if (progress != nullptr && (has_commits || !source_.is_followed))
+      passed = has_commits ? progress->committed : progress->end;
     for (const WantedRecord& record : std::views::reverse(wanted)) {
       if (place.begin != INT64_MAX && record.offset < place.begin) break;
-      Tally& tally = tallies_[results_.id_of(record.digest)];
+      Tally& tally = tallies_[results_.id_in(source_, record.digest)];
       FollowedInput& input = tally.input;
-      if (!source_.has_commits && !input.results.empty())
-        passed = std::max(passed, record.offset + 1);
+      if (!has_commits && !input.results.empty()) passed = std::max(passed, record.offset + 1);
       ++input.copies;
       input.open += record.offset < passed ? 0 : 1;
       input.digest = record.digest;
       input.acked_ns = record.acked_ns;
-      const auto step =
-          std::ranges::upper_bound(steps, record.offset, {}, &Steps::value_type::first);
-      if (!source_.is_followed && step != steps.end()) tally.done_ns = step->second;
+      if (source_.is_followed || progress == nullptr) continue;
+      const Receipts::Receipt receipt = progress->at(record.offset, record.digest);
+      if (progress->reader->finishes_of(receipt) > 0) tally.done_ns = receipt.time_ns;
     }
   }
 
@@ -158,7 +160,8 @@ std::map<int32_t, ResultCounts> Results::count(const RecordCounts& records,
     const Worker& worker = workers_.at(node);
     // A program may read its own records back, as its state.
     if (!source.is_followed && worker.written.contains(source.topic)) continue;
-    if (!source.places.empty() && source.places.begin()->second.log->is_bookkeeping()) continue;
+    if (!source.places.empty() && source.places.begin()->second.progress->log->is_bookkeeping())
+      continue;
     counts[node].intakes.push_back(
         Count(*this, source, records).run(wanted, worker.setup->is_program));
   }

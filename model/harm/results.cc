@@ -6,15 +6,6 @@
 
 namespace faultline::check {
 
-namespace {
-
-void add_step(std::vector<std::pair<Offset, int64_t>>& steps, Offset offset, const Moment& moment) {
-  if (steps.empty() || steps.back().first < offset)
-    steps.emplace_back(offset, moment.header.time_ns);
-}
-
-}  // namespace
-
 Results::Worker* Results::worker_of(const Moment& moment) {
   const ClientSetup* const setup = parties_.setup_of(moment);
   if (setup == nullptr || (!setup->is_program && !setup->is_processor)) return nullptr;
@@ -34,13 +25,16 @@ Results::Source& Results::source_of(const Moment& moment, Worker& worker,
   source = &sources_[{group, group.empty() ? reader : -1, topic}];
   source->group = group;
   source->topic = topic;
+  source->has_ids |= worker.setup->is_program;
   source->nodes.push_back(moment.header.node);
   return *source;
 }
 
-Results::Place& Results::place_of(Source& source, int32_t partition) {
+Results::Place& Results::place_of(const Moment& moment, Source& source, int32_t partition) {
   Place& place = source.places[partition];
-  if (place.log == nullptr) place.log = &records_.log(source.topic, partition);
+  const Party& party = *parties_.reader_of(moment);
+  if (place.progress == nullptr || party.group == source.group)
+    place.progress = &receipts_.progress_of(party, records_.log(source.topic, partition));
   return place;
 }
 
@@ -84,7 +78,7 @@ void Results::on(const Moment& moment, const history::GroupAssigned& event) {
 void Results::on(const Moment& moment, const history::PositionReset& event) {
   Worker* const worker = worker_of(moment);
   if (worker == nullptr) return;
-  Place& place = place_of(source_of(moment, *worker, event.topic), event.partition);
+  Place& place = place_of(moment, source_of(moment, *worker, event.topic), event.partition);
   place.begin = std::min(place.begin, event.offset);
 }
 
@@ -99,12 +93,11 @@ void Results::on(const Moment& moment, const history::Polled& event) {
   Worker* const worker = event.records.empty() ? nullptr : worker_of(moment);
   if (worker == nullptr) return;
   Source& source = source_of(moment, *worker, event.topic);
-  Place& place = place_of(source, event.partition);
+  Place& place = place_of(moment, source, event.partition);
   place.begin = std::min(place.begin, event.records.front().offset);
-  add_step(place.reads, event.records.back().offset + 1, moment);
   for (const history::PolledRecord& record : event.records) {
-    const uint64_t id = id_of(record.digest);
-    if (place.log->is_bookkeeping()) worker->known.try_emplace(id, nullptr);
+    const uint64_t id = id_in(source, record.digest);
+    if (place.progress->log->is_bookkeeping()) worker->known.try_emplace(id, nullptr);
     if (worker->setup->is_program &&
         worker->known.try_emplace(id, origin_of(id, source)).first->second == nullptr) {
       worker->read_back.insert(id);
@@ -122,7 +115,8 @@ void Results::on(const Moment& moment, const history::RecordDerived& event) {
   if (worker == nullptr) return;
   Source& source = source_of(moment, *worker, event.topic);
   worker->next_source = &source;
-  worker->next_ids = {id_of(place_of(source, event.partition).digests.at(event.offset))};
+  worker->next_ids = {
+      id_in(source, place_of(moment, source, event.partition).digests.at(event.offset))};
 }
 
 // One program of a service may read an input, and another send its result, as with an outbox.
@@ -167,37 +161,6 @@ std::vector<Results::RecordRef> Results::results_of(uint64_t id) const {
     if (const auto input = source.inputs.find(id); input != source.inputs.end())
       results.insert(results.end(), input->second.results.begin(), input->second.results.end());
   return results;
-}
-
-// --- commits ---
-
-void Results::on(const Moment& moment, const history::CommitSent& event) {
-  if (worker_of(moment) != nullptr) commits_[moment.header.id] = event.offsets;
-}
-
-void Results::on(const Moment& moment, const history::CommitAnswered& event) {
-  const auto sent = commits_.extract(event.commit);
-  if (sent && event.error.empty()) note_committed(moment, event.group, sent.mapped());
-}
-
-void Results::on(const Moment& moment, const history::CommittedFound& event) {
-  note_committed(moment, event.group, event.offsets);
-}
-
-void Results::note_committed(const Moment& moment, const std::string& group,
-                             const std::vector<history::GroupOffset>& offsets) {
-  const Worker* const worker = worker_of(moment);
-  if (worker == nullptr) return;
-  for (const history::GroupOffset& each : offsets) {
-    const auto found = worker->sources.find(each.topic);
-    if (each.offset < 0 || found == worker->sources.end()) continue;
-    Source& source = *found->second;
-    if (!source.group.empty() && source.group != group) continue;
-    source.has_commits = true;
-    Place& place = place_of(source, each.partition);
-    place.committed = each.offset;
-    add_step(place.commits, each.offset, moment);
-  }
 }
 
 }  // namespace faultline::check

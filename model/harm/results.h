@@ -11,12 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "broker/history/commits.h"
 #include "broker/history/pipelines.h"
 #include "broker/history/results.h"
 #include "model/harm/intake.h"
-#include "model/harm/parties.h"
-#include "model/harm/sent_records.h"
+#include "model/harm/receipts.h"
 
 namespace faultline::check {
 
@@ -33,8 +31,9 @@ class Results {
  public:
   using RecordRef = std::pair<const SeenLog*, size_t>;
 
-  // Both must outlive this object, and receive each event before it.
-  Results(Parties& parties, SentRecords& records) : parties_(parties), records_(records) {}
+  // All three must outlive this object, and receive each event before it.
+  Results(Parties& parties, SentRecords& records, Receipts& receipts)
+      : parties_(parties), records_(records), receipts_(receipts) {}
 
   void on(const Moment& moment, const history::ClientStarted&);
   void on(const Moment& moment, const history::ClientStopped&);
@@ -45,9 +44,6 @@ class Results {
   void on(const Moment& moment, const history::GroupAssigned& event);
   void on(const Moment& moment, const history::PositionReset& event);
   void on(const Moment& moment, const history::Polled& event);
-  void on(const Moment& moment, const history::CommitSent& event);
-  void on(const Moment& moment, const history::CommitAnswered& event);
-  void on(const Moment& moment, const history::CommittedFound& event);
 
   // Returns whether a running program may still finish inputs that existed at the first call.
   bool is_catching_up(int64_t now_ns);
@@ -60,18 +56,14 @@ class Results {
   std::vector<RecordRef> results_of(uint64_t id) const;
 
  private:
-  using Steps = std::vector<std::pair<Offset, int64_t>>;  // rising offsets, and their times
   struct Input {
     uint32_t reads = 0;  // at different offsets
     std::vector<RecordRef> results;
   };
   struct Place {
-    const SeenLog* log = nullptr;
-    Offset begin = INT64_MAX;  // the lowest position
-    Offset committed = -1;
-    Steps commits;
-    Steps reads;
-    ByOffset<uint64_t> digests;  // as they were last read
+    const Receipts::Progress* progress = nullptr;  // of the party that has read it last
+    Offset begin = INT64_MAX;                      // the lowest position
+    ByOffset<uint64_t> digests;                    // as they were last read
   };
   // One topic, as a group or a lone client reads it.
   struct Source {
@@ -79,7 +71,7 @@ class Results {
     std::string topic;
     std::vector<int32_t> nodes;
     bool is_followed = false;
-    bool has_commits = false;
+    bool has_ids = false;  // a program reads it; otherwise the digest of a record is its id
     std::map<int32_t, Place> places;     // by partition
     IndexedMap<uint64_t, Input> inputs;  // by id
   };
@@ -102,21 +94,22 @@ class Results {
   // Returns null for clients that have no results.
   Worker* worker_of(const Moment& moment);
   Source& source_of(const Moment& moment, Worker& worker, const std::string& topic);
-  Place& place_of(Source& source, int32_t partition);
+  Place& place_of(const Moment& moment, Source& source, int32_t partition);
+  uint64_t id_in(const Source& source, uint64_t digest) const {
+    return source.has_ids ? id_of(digest) : digest;
+  }
   Source* origin_of(uint64_t id, Source& source) const;
   Source* relayed_from(uint64_t id, const std::string& topic) const;
-  void note_committed(const Moment& moment, const std::string& group,
-                      const std::vector<history::GroupOffset>& offsets);
   static std::vector<FollowedInput> own_records(const Worker& worker, const RecordCounts& records);
 
   Parties& parties_;
   SentRecords& records_;
+  Receipts& receipts_;
   std::map<int32_t, Worker> workers_;     // by node
   std::map<std::string, int32_t> teams_;  // by the group of the workers
   // By group, or by the node of a lone client, and by topic.
   std::map<std::tuple<std::string, int32_t, std::string>, Source> sources_;
   IndexedMap<uint64_t, uint64_t> ids_;  // of the inputs that have one, by digest
-  std::map<EventId, std::vector<history::GroupOffset>> commits_;  // without a response
 
   int64_t first_asked_ns_ = -1;
   int64_t progress_ns_ = 0;

@@ -54,7 +54,15 @@ void SentRecords::on(const Moment& moment, const history::SendInvoked& event) {
   SeenLog& log = log_of(event.topic, event.partition);
   Writer& writer = writers_[key_of(moment)];
   const RecordRef record{&log, log.records.size()};
+  WriteCounts& counts = counts_[client_of(moment)];
+  // A new process numbers its sends again.
+  if (writer.pending.contains(event.send_id)) ++counts.in_doubt;
   writer.pending[event.send_id] = record;
+  const auto client = clients_.find(moment.header.node);
+  if (client != clients_.end() && client->second.gap_ns > 0)
+    counts.overdue = writer.delay_ns < kSecondNs
+                         ? 0
+                         : static_cast<uint64_t>(writer.delay_ns / client->second.gap_ns);
   if (writer.is_in_transaction) writer.transaction.push_back(record);
   log.has_transactions |= writer.is_in_transaction;
   log.records.push_back(
@@ -66,7 +74,7 @@ void SentRecords::on(const Moment& moment, const history::SendInvoked& event) {
        .transaction = writer.is_in_transaction ? TransactionEnd::kUnknown : TransactionEnd::kNone,
        .is_idempotent = event.is_idempotent});
   sends_.push_back(moment.header.id);
-  ++counts_[client_of(moment)].sent;
+  ++counts.sent;
   step_ = {&log, &log.records.back()};
 }
 
@@ -106,7 +114,10 @@ void SentRecords::on(const Moment& moment, const history::SendFailed& event) {
 void SentRecords::on(const Moment& moment, const history::SendUnknown& event) {
   if (resolve(moment, event.send_id).first == nullptr) return;
   WriteCounts& counts = counts_[client_of(moment)];
-  if (event.error == history::kSentAgain) --counts.sent;
+  if (event.error == history::kSentAgain)
+    --counts.sent;
+  else
+    ++counts.in_doubt;
   if (!event.error.contains(' ') && event.error != "REQUEST_TIMED_OUT" &&
       event.error != "NETWORK_EXCEPTION")
     counts.doubt_error = event.error;
@@ -116,6 +127,12 @@ void SentRecords::on(const Moment& moment, const history::SendRefused& event) {
   WriteCounts& counts = counts_[client_of(moment)];
   ++counts.sent;
   ++counts.refused[event.error];
+}
+
+void SentRecords::note_unsent(const Moment& moment, int64_t records) {
+  WriteCounts& counts = counts_[client_of(moment)];
+  counts.unsent += static_cast<uint64_t>(records);
+  counts.overdue = 0;
 }
 
 void SentRecords::on(const Moment&, const history::SentAgain& event) {
@@ -170,7 +187,11 @@ void SentRecords::on(const Moment& moment, const ClientDied&) {
   const int32_t node = moment.header.node;
   for (auto each = writers_.lower_bound({node, 0});
        each != writers_.end() && each->first.first == node; ++each)
-    writers_.at(each->first).pending.clear();
+    for (const auto& [id, record] : std::exchange(writers_.at(each->first).pending, {}))
+      ++counts_[record.first->records[record.second].client].in_doubt;
+  // A process that dies cannot report the records that it had no time to send.
+  if (const auto counts = counts_.find(node); counts != counts_.end())
+    counts->second.unsent += std::exchange(counts->second.overdue, 0);
 }
 
 void SentRecords::set_doomed(const std::string& topic, bool is_doomed) {
@@ -260,9 +281,12 @@ RecordCounts SentRecords::count(int64_t end_ns) const {
                       .is_bookkeeping = std::vector<bool>(sends_.size()),
                       .clients = {counts_.begin(), counts_.end()}};
   for (const auto& [key, writer] : writers_)
-    for (const auto& [id, record] : writer.pending)
-      if (end_ns - record.first->records[record.second].sent_ns < kStallMinNs)
-        ++counts.clients[record.first->records[record.second].client].in_flight;
+    for (const auto& [id, place] : writer.pending) {
+      const SentRecord& record = place.first->records[place.second];
+      ++counts.clients[record.client].in_doubt;
+      if (end_ns - record.sent_ns < kStallMinNs) ++counts.clients[record.client].in_flight;
+    }
+  for (auto& [node, client] : counts.clients) client.unsent += std::exchange(client.overdue, 0);
   std::set<EventId> stored;  // first sends of which a log has a record
   for (const auto& [name, log] : logs_) {
     const std::vector<Fate> fates = fates_of(log, keys_);

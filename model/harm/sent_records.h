@@ -33,7 +33,10 @@ struct WriteCounts {
   uint64_t sent = 0;
   uint64_t acked = 0;
   std::map<std::string, uint64_t> refused;
+  uint64_t in_doubt = 0;
   uint64_t in_flight = 0;
+  uint64_t unsent = 0;
+  uint64_t overdue = 0;  // its present process was so far behind its rate at its last send
   std::string doubt_error;
   DurationCounts latency;
   uint64_t doubled = 0;
@@ -84,6 +87,7 @@ class SentRecords {
   void on(const Moment& moment, const history::SendFailed& event);
   void on(const Moment& moment, const history::SendUnknown& event);
   void on(const Moment& moment, const history::SendRefused& event);
+  void note_unsent(const Moment& moment, int64_t records);  // when their producer ends
   void on(const Moment& moment, const history::SentAgain& event);
   void on(const Moment& moment, const history::RecordKeyed& event);
   void on(const Moment& moment, const history::TransactionBegun& event);

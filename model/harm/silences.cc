@@ -9,7 +9,7 @@ namespace faultline::check {
 // Notes the present wait of a line. Readers also wait while the writes to their partition do.
 void Waits::note_wait(const Line& line, bool is_served) {
   if (line.since_ns < 0 || line.activity == Activity::kCommits) return;
-  const int64_t to_ns = is_served || line.is_sure() ? now_ns_ : line.sign_ns;
+  const int64_t to_ns = is_served || line.state() == Line::State::kWaiting ? now_ns_ : line.sign_ns;
   if (line.log == nullptr && line.refusals.refused == 0 &&
       to_ns - line.since_ns < std::max(kSecondNs, line.least_ns))
     return;
@@ -63,9 +63,10 @@ std::map<std::string, Silences> Waits::silences() const {
     });
   }
   for (const Wait& wait : counts_.waits)
-    if (wait.backlog_ns >= 0)
-      each_client(*lines_[wait.line].party,
-                  [&](Silences& own) { own.longest.raise_to({wait.from_ns, wait.length_ns}); });
+    if (wait.is_backlog())
+      each_client(*lines_[wait.line].party, [&](Silences& own) {
+        own.longest.raise_to({wait.worst_ns - wait.length_ns, wait.length_ns, /*is_age=*/true});
+      });
   return clients;
 }
 

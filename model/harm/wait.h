@@ -7,6 +7,8 @@
 #include <map>
 #include <string>
 
+#include "broker/base/ids.h"
+
 namespace faultline::check {
 
 inline constexpr int64_t kSecondNs = 1'000'000'000;
@@ -24,25 +26,39 @@ struct LeastWaits {
 struct Refusals {
   uint64_t refused = 0;  // records
   uint64_t in_doubt = 0;
-  int64_t first_ns = INT64_MAX;  // of either
+  int64_t first_ns = INT64_MAX;  // when the first record was refused or became doubtful
+};
+
+// The committed offset beyond which a reader does not get.
+struct Stuck {
+  explicit operator bool() const { return offset >= 0; }
+
+  Offset offset = -1;
+  uint32_t fetches = 0;  // how often it has fetched that record
 };
 
 struct Wait {
-  int64_t to_ns() const { return from_ns + length_ns; }
+  bool is_backlog() const { return drained_ns >= 0; }
+  int64_t to_ns() const { return is_backlog() ? drained_ns : from_ns + length_ns; }
 
   size_t line = 0;  // see Waits::Line
   int64_t from_ns = 0;
   int64_t length_ns = 0;
   bool is_endless = false;  // the clients were still waiting when they ended
   Refusals refusals{};
-  // If records still arrived, but late: since when. `length_ns` is then the greatest age of one.
-  int64_t backlog_ns = -1;
+  // In a backlog, records still arrived, but late. `length_ns` is then the greatest age of one,
+  // which it had at `worst_ns`.
+  int64_t worst_ns = from_ns + length_ns;
+  int64_t drained_ns = -1;
+  Stuck stuck{};
+  bool is_by_commits = false;  // the program had fetched the records in time
 };
 
 // A wait of any length.
 struct Silence {
   int64_t from_ns = 0;
   int64_t length_ns = 0;
+  bool is_age = false;  // records still arrived, and one of them was this late
 
   void raise_to(const Silence& other) {
     if (other.length_ns > length_ns) *this = other;

@@ -22,6 +22,7 @@ Waits::Line* Waits::sent_line(const Moment& moment) {
 void Waits::on(const Moment& moment, const history::SendInvoked& event) {
   Line* const line = sent_line(moment);
   if (line == nullptr) return;
+  add_readers(*line->log);
   if (Line* const first = find_line(*line->party, Activity::kWrites, nullptr)) {
     lapse(*first);
     end(first);
@@ -36,7 +37,7 @@ void Waits::on(const Moment& moment, const history::SendInvoked& event) {
   line->is_open = true;
   line->needs_copies = event.acks == -1;
   sent_ns_ = now_ns_;
-  timeline_.at(sent_ns).offer(line->stands_for, line->record_bytes);
+  timeline_.at(sent_ns).offer(line->setup->stands_for, line->setup->record_bytes);
 }
 
 // A library sends nothing while it knows no leader. If it then sends a record that it has held, and
@@ -44,7 +45,7 @@ void Waits::on(const Moment& moment, const history::SendInvoked& event) {
 void Waits::note_pace(Line& line, int64_t sent_ns) {
   constexpr int64_t kSendsMin = 5;
   watched_.insert(line.number);
-  Pace& pace = line.pace;
+  Pace& pace = line.signs.pace;
   const int64_t gap_ns = sent_ns - pace.last_ns;
   const bool is_held = now_ns_ - sent_ns >= kSecondNs;
   const int64_t usual_ns = (pace.last_ns - pace.first_ns) / std::max<int64_t>(1, pace.sends - 1);
@@ -52,7 +53,7 @@ void Waits::note_pace(Line& line, int64_t sent_ns) {
   if (pace.sends >= kSendsMin &&
       gap_ns > std::max(2 * pace.gap_max_ns, 8 * usual_ns) + (is_held ? kSecondNs : kStallMinNs)) {
     const int64_t from_ns = std::max(pace.last_ns + usual_ns, line.served_ns);
-    line.has_expired |= is_held;
+    line.signs.has_expired |= is_held;
     if (is_held)
       begin(line, from_ns);
     else if (now_ns_ - from_ns >= kStallMinNs)
@@ -64,8 +65,8 @@ void Waits::note_pace(Line& line, int64_t sent_ns) {
   if (pace.sends++ == 0) pace.first_ns = sent_ns;
   pace.last_ns = std::max(pace.last_ns, sent_ns);
   if (is_held || line.since_ns < 0 || now_ns_ - line.sign_ns < kSecondNs) return;
-  const int64_t from_ns = line.quiet.length_ns > 0 ? line.quiet.from_ns : line.sign_ns;
-  line.quiet = {from_ns, sent_ns - from_ns};
+  const int64_t from_ns = line.signs.quiet.length_ns > 0 ? line.signs.quiet.from_ns : line.sign_ns;
+  line.signs.quiet = {from_ns, sent_ns - from_ns};
 }
 
 void Waits::on(const Moment& moment, const history::SendAcked& event) {
@@ -76,10 +77,10 @@ void Waits::on(const Moment& moment, const history::SendAcked& event) {
     const int64_t sent_ns = step.record->sent_ns;
     // A library keeps the order of a partition, so it has given up the older records.
     if (line->is_inferred && !line->sent_ns.empty() && *line->sent_ns.begin() < sent_ns) {
-      line->has_expired |= now_ns_ - sent_ns >= kSecondNs;
+      line->signs.has_expired |= now_ns_ - sent_ns >= kSecondNs;
       line->sent_ns.erase(line->sent_ns.begin(), line->sent_ns.lower_bound(sent_ns));
-      const int64_t resumed_ns = line->quiet.from_ns + line->quiet.length_ns;
-      if (line->quiet.length_ns > 0 && resumed_ns <= sent_ns) {
+      const int64_t resumed_ns = line->signs.quiet.from_ns + line->signs.quiet.length_ns;
+      if (line->signs.quiet.length_ns > 0 && resumed_ns <= sent_ns) {
         end(line, /*is_served=*/false);
         begin(*line, resumed_ns);
       }
@@ -92,11 +93,17 @@ void Waits::on(const Moment& moment, const history::SendAcked& event) {
     if (line->is_open) begin(*line, now_ns_);
     note_progress(Activity::kWrites);
     Timeline::Step& now = timeline_.at(now_ns_);
-    now.acked += line->stands_for;
-    now.acked_bytes += line->stands_for * line->record_bytes;
+    now.acked += line->setup->stands_for;
+    now.acked_bytes += line->setup->stands_for * line->setup->record_bytes;
     now.latency_ns = std::max(now.latency_ns, now_ns_ - sent_ns);
   }
-  if (event.offset >= 0) grow(*step.log, next_offset(event.offset));
+  if (event.offset >= 0) return grow(*step.log, next_offset(event.offset), now_ns_);
+  // With acks=0, only a later poll shows the offset, or that the record was lost.
+  LogState& state = state_of(*step.log);
+  if (step.log->is_doomed) return;
+  state.unplaced.emplace_back(step.record->digest, now_ns_);
+  for (const size_t number : state.lines)
+    if (lines_[number].activity == Activity::kReads) await(lines_[number]);
 }
 
 // A record that is sent again under another identity goes on waiting.
@@ -131,7 +138,7 @@ void Waits::on(const Moment& moment, const history::SendRefused&) {
   if (line == nullptr) return;
   lapse(*line);
   line->least_ns = 0;
-  timeline_.at(now_ns_).offer(line->stands_for, line->record_bytes);
+  timeline_.at(now_ns_).offer(line->setup->stands_for, line->setup->record_bytes);
   refuse(*line, &Refusals::refused);
 }
 
@@ -147,7 +154,7 @@ void Waits::on(const Moment& moment, const history::SendRetried& event) {
   if (party == nullptr) return;
   Line& line = line_of(*party, Activity::kWrites, &records_.log(event.topic, event.partition));
   line.sign_ns = now_ns_;
-  line.quiet = {};
+  line.signs.quiet = {};
 }
 
 void Waits::on(const Moment& moment, const history::TransactionRefused&) {

@@ -26,7 +26,6 @@ void ClientLoad::on(const Moment& moment, const history::RecordsUnsent& event) {
   const auto client = clients_.find(moment.header.node);
   if (client == clients_.end()) return;
   const int64_t records = event.records * client->second.stands_for;
-  unsent_[client->second.name] += records;
   const int64_t parts = std::clamp<int64_t>(event.late_ms / 10, 1, 100'000);
   for (int64_t i = 0; i < parts; ++i)
     waits_.timeline()

@@ -23,7 +23,6 @@ class ClientLoad : public ClusterReader {
   void on(const Moment& moment, const history::RecordsUnsent& event);
 
   std::vector<GroupLag> lags() const;  // the highest first
-  const std::map<std::string, int64_t>& unsent() const { return unsent_; }
   // Returns when the first readers had read what was written while they started; 0 if nothing was.
   int64_t started_ns() const { return started_ns_; }
 
@@ -36,7 +35,6 @@ class ClientLoad : public ClusterReader {
   std::map<uint32_t, int64_t> starting_;  // when each party first waited at the start of a log
   std::vector<const PartitionState*> partitions_;  // by the number of their SeenLog
   std::vector<int64_t> latencies_ns_;              // by leader, since the last look
-  std::map<std::string, int64_t> unsent_;
   int64_t looked_ns_ = 0;
   int64_t first_ack_ns_ = -1;
   int64_t started_ns_ = 0;

@@ -30,8 +30,8 @@ Event at_site(const std::string& site, Event event) {
 Crossings::Crossings(SitesSetup setup) : setup_(std::move(setup)) {
   bus_.subscribe(parties_);
   bus_.subscribe(records_);
-  bus_.subscribe(results_);
   bus_.subscribe(receipts_);
+  bus_.subscribe(results_);
   bus_.subscribe(*this);
 }
 

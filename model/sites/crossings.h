@@ -44,8 +44,8 @@ class Crossings {
   EventBus bus_;
   Parties parties_{setup_.clients};
   SentRecords records_{setup_.clients, setup_.uncompacted_topics};
-  Results results_{parties_, records_};
   Receipts receipts_{parties_, records_};
+  Results results_{parties_, records_, receipts_};
   SiteHistory history_;
   size_t site_ = 0;                                               // of the current event
   std::map<std::pair<int32_t, uint32_t>, std::string> faults_;    // by node and number

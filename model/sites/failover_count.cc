@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <list>
+#include <ranges>
 
 #include "model/sites/failover_reasons.h"
 
@@ -57,6 +58,13 @@ class FailoverCount : FailoverEvidence {
       account_of(setup.clients.at(node).name).lost += count;
     for (const SiteHistory::Move& move : history.moves) add_writer(move);
     for (const auto& [name, reader] : moved_readers()) add_reader(name, reader);
+    for (const SiteHistory::Move& move : history.moves)
+      for (const auto& [expected, real] : unexpected_)
+        if (std::ranges::count(setup.clients.at(move.to).topics,
+                               expected.substr(expected.find('/') + 1)) > 0)
+          report_.doubts.push_back(setup.clients.at(move.to).name + " read " + expected +
+                                   ", but the copies arrived in " + real +
+                                   "; name that topic in `copies`");
     return std::move(failover_);
   }
 
@@ -122,9 +130,12 @@ class FailoverCount : FailoverEvidence {
     for (const uint64_t id : ids)
       for (const auto& [log, index] : results.results_of(id)) {
         const SentRecord& copy = log->records[index];
+        // MirrorMaker writes only copies, whatever their topic is called.
+        const bool is_elsewhere = name != setup.copies.end() && log->name.topic != name->second;
         if (is_at_source(*log) || moved_.contains(copy.client) ||
-            (name != setup.copies.end() && log->name.topic != name->second))
+            (is_elsewhere && !setup.mirrors.contains(copy.client)))
           continue;
+        if (is_elsewhere) unexpected_[name->second] = log->name.topic;
         const bool is_equal = digests.contains(copy.digest);
         if (is_equal && results.id_of(copy.digest) != id) continue;  // it only mentions that id
         std::ranges::copy(places_of(*log, copy),
@@ -269,7 +280,7 @@ class FailoverCount : FailoverEvidence {
   bool has_read(const MovedReader& reader, const SeenLog& log, Offset offset,
                 uint64_t digest) const {
     return std::ranges::any_of(reader.parties, [&](const Party* party) {
-      return receipts.at(*party, log, offset).is_of(digest);
+      return receipts.has_received(*party, log, offset, digest);
     });
   }
 
@@ -318,6 +329,48 @@ class FailoverCount : FailoverEvidence {
     }
   }
 
+  // The new site alone cannot know which of its records are copies of finished ones. The sum of
+  // the balance stays the same.
+  void join_balances(const Failover::Mover& mover) {
+    Balance all;
+    for (const std::string& member : mover.members)
+      all.add(std::exchange(account_of(member).balance, {}));
+    uint64_t passed = 0;
+    for (const auto reason : {Balance::kBeforeStart, Balance::kSkipped, Balance::kDeleted})
+      passed += std::exchange(all.unfinished[reason], 0);
+    all.unfinished[Balance::kSkipped] = std::min(passed, static_cast<uint64_t>(mover.skipped));
+    all.unfinished[Balance::kElsewhere] += passed - all.unfinished[Balance::kSkipped];
+    const auto twice = static_cast<uint64_t>(mover.read_twice);
+    const uint64_t more = std::min(all.once, twice - std::min(twice, all.several));
+    all.once -= more;
+    all.several += more;
+    account_of(*mover.members.begin()).balance = all;
+  }
+
+  // Counts the inputs for which the members of a moved reader have stored a result at each site.
+  void add_repeated_results(const MovedReader& reader) {
+    const auto is_member = [&](int32_t node) {
+      return std::ranges::any_of(reader.parties, [&](const Party* party) {
+        return std::ranges::count(party->clients, node) > 0;
+      });
+    };
+    std::map<uint64_t, std::array<bool, 2>> sites;  // by input
+    for (const auto& [topic, originals] : originals_)
+      for (const Original& each : originals)
+        for (const uint64_t id : {each.record->digest, results.id_of(each.record->digest)})
+          for (const auto& [log, index] : results.results_of(id)) {
+            const SentRecord& result = log->records[index];
+            if (is_member(result.client) &&
+                (is_at_source(*log) ? is_promised(result) : counts.effects_of(result) > 0))
+              sites[each.record->digest][is_at_source(*log) ? 0 : 1] = true;
+          }
+    const auto count = static_cast<uint64_t>(
+        std::ranges::count(sites | std::views::values, std::array{true, true}));
+    ClientAccount& account = account_of(*reader.members.begin());
+    account.processed_twice += count;
+    if (!account.intakes.empty()) account.intakes.front().repeated += count;
+  }
+
   void add_reader(const std::string& name, const MovedReader& reader) {
     Failover::Mover mover{.name = name, .is_reader = true, .members = reader.members};
     std::set<Place> known;
@@ -336,8 +389,8 @@ class FailoverCount : FailoverEvidence {
         add_reason(reasons_.of_skipped(reader.group, partition), mover.why_skipped);
       }
     }
-    for (const std::string& member : reader.members) account_of(member).skipped = 0;
-    account_of(*reader.members.begin()).skipped = static_cast<uint64_t>(mover.skipped);
+    join_balances(mover);
+    add_repeated_results(reader);
     std::vector<int64_t> before;
     int64_t after_ns = INT64_MAX;
     for (const SiteHistory::Poll& poll : reader.reads.polls)
@@ -356,7 +409,8 @@ class FailoverCount : FailoverEvidence {
   std::set<int32_t> moved_;                                             // the nodes at both sites
   std::map<std::pair<uint32_t, uint64_t>, std::list<Offset>> unacked_;  // by log and digest
   std::map<std::string, std::vector<Original>> originals_;              // by topic
-  std::map<int32_t, uint64_t> stranded_by_;                             // by node
+  std::map<std::string, std::string> unexpected_;  // the real names of copies, by the expected ones
+  std::map<int32_t, uint64_t> stranded_by_;        // by node
 };
 
 }  // namespace

@@ -21,7 +21,7 @@ struct FailoverEvidence {
   const std::vector<WantedRecords>& wanted;
 };
 
-// Also corrects the lost and skipped records in the accounts of `report`.
+// Also adds to the accounts of `report` what only both sites together show.
 Failover count_failover(const FailoverEvidence& evidence, CheckReport& report);
 
 }  // namespace faultline::check

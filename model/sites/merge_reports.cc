@@ -12,22 +12,8 @@ void append_all(std::vector<Item>& from, std::vector<Item>& to) {
 }
 
 void merge_accounts(ClientAccount& other, ClientAccount& own) {
-  using A = ClientAccount;
-  for (const auto count : {&A::sent, &A::acked, &A::in_doubt, &A::in_flight, &A::lost, &A::doubled,
-                           &A::lost_with_acks_0, &A::doubled_idempotent, &A::aborted_but_read,
-                           &A::not_read_back, &A::out_of_order, &A::deleted_unread, &A::read,
-                           &A::skipped, &A::read_again, &A::left_unread})
-    own.*count += other.*count;
-  for (const auto time : {&A::unseen_ns, &A::unsure_reads_ns, &A::latency_p50_ns,
-                          &A::latency_p99_ns, &A::latency_max_ns})
-    own.*time = std::max(own.*time, other.*time);
-  for (const auto text : {&A::doubt_error, &A::sent_again_first})
-    if ((own.*text).empty()) own.*text = other.*text;
-  for (const auto& [error, count] : other.refused) own.refused[error] += count;
-  own.lag_max = std::max(own.lag_max, other.lag_max);
+  own.add(other);
   own.has_spoken |= other.has_spoken;
-  own.longest_silence.raise_to(other.longest_silence);
-  own.partition_silences.merge(other.partition_silences);
   own.libraries.merge(other.libraries);
   append_all(other.parts, own.parts);
 }
@@ -70,9 +56,12 @@ void name_site(const std::string& site, CheckReport& report) {
     stall.total_ns = 0;  // the other site may have worked
     for (const TopicPartition& each : std::exchange(stall.partitions, {}))
       stall.partitions.insert({prefix + each.topic, each.partition});
+    for (const auto& [each, stuck] : std::exchange(stall.stuck, {}))
+      stall.stuck[{prefix + each.topic, each.partition}] = stuck;
   }
   for (ClientAccount& client : report.account) {
     for (AccountPart& part : client.parts) part.topic.insert(0, prefix);
+    client.balance.missed_in.topic.insert(0, prefix);
     if (client.type == ClientType::kApplication) client.intakes.clear();  // see Crossings
   }
 }

@@ -276,6 +276,11 @@ Cause ClusterCauses::of_round_trips(const Waits::Line& line, int64_t now_ns) con
             "num.replica.fetchers",
             cluster().node(node).since,
             {node}};
+  if (line.log->has_transactions)
+    return {Cause::kRoundTrips,
+            "each transaction takes several round trips, and the producer sends nothing while it "
+            "commits; transaction_size and batch.size limit its rate",
+            "transaction_size"};
   return {Cause::kRoundTrips,
           "the producer's connections were limited by their round trips: a broker handles one of "
           "its requests at a time, with at most batch.size for each partition",
@@ -283,7 +288,7 @@ Cause ClusterCauses::of_round_trips(const Waits::Line& line, int64_t now_ns) con
 }
 
 Cause ClusterCauses::of_fetches(const Waits::Line& line, int64_t now_ns) const {
-  if (line.activity != Activity::kReads || line.is_queue || line.backlog.age_ns == 0 ||
+  if (line.activity != Activity::kReads || line.is_queue() || line.backlog.age_ns == 0 ||
       now_ns - line.served_ns > 2 * kSecondNs ||
       setup_.clients.at(line.party->clients.front()).is_program)
     return {};

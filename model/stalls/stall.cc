@@ -37,6 +37,7 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"task-failed", "failed task"},
     {"site-failover", "move to the other site"},
     {"remote-store", "remote store"},
+    {"stuck", "stuck consumer"},
 };
 static_assert(std::size(kCauseNames) == Cause::kKinds);
 
@@ -50,6 +51,10 @@ std::string json_of(const Cause& cause) {
   return fmt::format(R"({{"cause":"{}","ms":{},"because":{},"setting":"{}"}})",
                      to_string(cause.kind), cause.length_ns / 1'000'000, json_of(cause.text),
                      cause.setting);
+}
+std::string json_of(const std::pair<const TopicPartition, Stuck>& stuck) {
+  return fmt::format(R"({{"partition":{},"offset":{},"fetches":{}}})", json_of(stuck.first),
+                     stuck.second.offset, stuck.second.fetches);
 }
 std::string json_list(const auto& items) {
   std::string json;
@@ -76,13 +81,22 @@ std::vector<Stall> merge_stalls(std::vector<Stall> stalls) {
     const auto same = std::ranges::find_if(merged, [&](const Stall& longer) {
       const int64_t shared_ns =
           std::min(longer.to_ns(), stall.to_ns()) - std::max(longer.from_ns, stall.from_ns);
+      // The partitions of one party fall behind together, but each drains at its own time.
+      const bool is_same_backlog =
+          stall.is_backlog && shared_ns > 0 && longer.clients == stall.clients;
       return longer.activity == stall.activity && longer.is_backlog == stall.is_backlog &&
-             longer.cause().kind == stall.cause().kind && 2 * shared_ns >= longer.length_ns;
+             longer.cause().kind == stall.cause().kind &&
+             (is_same_backlog || 2 * shared_ns >= longer.to_ns() - longer.from_ns);
     });
     if (same == merged.end()) {
       merged.push_back(std::move(stall));
       continue;
     }
+    if (same->is_backlog) {
+      same->drained_ns = std::max(same->to_ns(), stall.to_ns());
+      same->from_ns = std::min(same->from_ns, stall.from_ns);
+    }
+    same->stuck.merge(stall.stuck);
     same->clients.merge(stall.clients);
     same->members.merge(stall.members);
     same->partitions.merge(stall.partitions);
@@ -99,12 +113,12 @@ std::string stalls_json(const std::vector<Stall>& stalls) {
     json += fmt::format(
         R"({}{{"what":"{}","from_ms":{},"ms":{},"cause":"{}","clients":{},"partitions":{},)"
         R"("total_ms":{},"until_faults_end":{},"until_run_ends":{},"refused":{},"in_doubt":{},)"
-        R"("causes":{},"try":{},"backlog":{}}})",
+        R"("causes":{},"try":{},"backlog":{},"to_ms":{},"stuck":{}}})",
         json.empty() ? "" : ",", to_string(each.activity), each.from_ns / 1'000'000,
         each.length_ns / 1'000'000, to_string(each.cause().kind), json_list(each.clients),
         json_list(each.partitions), each.total_ns / 1'000'000, each.outlasts_faults,
         each.is_endless, each.refused, each.in_doubt, json_list(each.causes), json_list(each.sets),
-        each.is_backlog);
+        each.is_backlog, each.to_ns() / 1'000'000, json_list(each.stuck));
   return "[" + json + "]";
 }
 

@@ -2,6 +2,7 @@
 // Stall: long waits (model/harm/wait.h) of one or several parties, with their causes.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -45,8 +46,9 @@ struct Cause {
     kTaskFailed,
     kSiteFailover,
     kRemoteStore,
+    kStuck,
   };
-  static constexpr int kKinds = kRemoteStore + 1;
+  static constexpr int kKinds = kStuck + 1;
   explicit operator bool() const { return kind != kUnexplained; }
 
   Kind kind = kUnexplained;
@@ -64,7 +66,7 @@ std::string_view to_string(Cause::Kind kind);  // "no-quorum"
 std::string_view title_of(Cause::Kind kind);   // "no majority of controllers"
 
 struct Stall {
-  int64_t to_ns() const { return from_ns + length_ns; }
+  int64_t to_ns() const { return std::max(drained_ns, from_ns + length_ns); }
   bool is_total() const { return !is_backlog && 2 * total_ns > length_ns; }
   const Cause& cause() const { return causes.front(); }
 
@@ -79,12 +81,14 @@ struct Stall {
   bool is_endless = false;       // the clients were still waiting when they ended
   uint64_t refused = 0;          // records
   uint64_t in_doubt = 0;
-  int64_t refused_ns = INT64_MAX;   // the first of either
+  int64_t refused_ns = INT64_MAX;   // when the first record was refused or became doubtful
   std::vector<Cause> causes{};      // at least one; the longest first
   std::string advice{};             // "three dedicated controllers"; may be empty
   std::vector<std::string> sets{};  // that advice, as values of --set
   // Records still arrived, but late. `length_ns` is the greatest age of a waiting one.
   bool is_backlog = false;
+  int64_t drained_ns = -1;  // the end of a backlog
+  std::map<TopicPartition, Stuck> stuck{};
 };
 
 // Merges the stalls of single clients and partitions that have the same cause at about the same

@@ -197,7 +197,17 @@ std::string StallFinder::wait_since(int64_t time_ns) const {
     if (line.activity == Activity::kReads && line.position == 0 &&
         setup_.clients.at(line.party->clients.front()).needs_commit)
       continue;
-    if (!line.is_sure() && line.sign_ns + kSecondNs < now_ns_) continue;
+    if (line.state() == Line::State::kUnsure && line.sign_ns + kSecondNs < now_ns_) continue;
+    // No broker can help a slow reader, or one that commits for a group in which it is no member.
+    const auto past = pasts_.find(number);
+    if (past != pasts_.end() && !past->second.spans.empty()) {
+      const Span& last = past->second.spans.back();
+      const bool is_outsider = line.activity == Activity::kCommits &&
+                               !line.setup->partitions.empty() && last.cause.kind == Cause::kDenied;
+      if (now_ns_ - last.to_ns <= kSecondNs &&
+          (is_outsider || last.cause.kind == Cause::kSlowReader))
+        continue;
+    }
     std::string text = line.party->name + " waits for " + std::string(to_string(line.activity));
     if (line.log != nullptr) text += " in " + line.log->name.to_string();
     return text;
@@ -210,16 +220,20 @@ std::string StallFinder::wait_since(int64_t time_ns) const {
 std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   std::vector<Cause> causes;
   int64_t left_ns = wait.length_ns;
-  const bool is_backlog = wait.backlog_ns >= 0;
-  const int64_t from_ns = is_backlog ? wait.backlog_ns : wait.from_ns;
+  const bool is_backlog = wait.is_backlog();
   const auto add_spans = [&](bool are_round_trips) {
     const auto past = pasts_.find(wait.line);
     if (past == pasts_.end()) return;
     for (const Span& span : past->second.spans) {
-      int64_t length_ns = std::min(span.to_ns, wait.to_ns()) - std::max(span.from_ns, from_ns);
+      int64_t length_ns =
+          std::min(span.to_ns, wait.worst_ns) - std::max(span.from_ns, wait.from_ns);
       if (length_ns <= 0 || (span.cause.kind == Cause::kRoundTrips) != are_round_trips) continue;
+      // A stuck program that closes its consumer causes these itself.
+      if (wait.stuck && wait.is_by_commits && span.cause.setting.empty() &&
+          (span.cause.kind == Cause::kRebalance || span.cause.kind == Cause::kDeadMember))
+        continue;
       // The next look would have come after the end of the wait.
-      if (const int64_t rest_ns = wait.to_ns() - span.to_ns; rest_ns > 0 && rest_ns < kLookEveryNs)
+      if (const int64_t rest_ns = wait.worst_ns - span.to_ns; rest_ns > 0 && rest_ns < kLookEveryNs)
         length_ns += rest_ns;
       length_ns = std::min({length_ns, left_ns, is_backlog ? span.grown_ns : length_ns});
       entry_of(span.cause, causes).length_ns += length_ns;
@@ -230,12 +244,16 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   const Line& line = waits_.lines()[wait.line];
   if (left_ns > 0) add_load_causes(wait, left_ns, causes);
   if (is_backlog && left_ns > 0) add_spans(/*are_round_trips=*/true);
-  if (is_backlog && line.was_ahead && left_ns > 0)
-    causes.push_back(
-        {.kind = Cause::kSlowReader,
-         .text = line.party->name +
-                 " had fetched the records, but its commits show that it processed them late",
-         .length_ns = std::exchange(left_ns, 0)});
+  if (wait.is_by_commits && left_ns > 0) {
+    const char* const what =
+        !wait.stuck ? " had fetched the records, but its commits show that it processed them late"
+        : wait.stuck.fetches > 1
+            ? " kept going back to its committed offset instead of committing a later one"
+            : " had fetched the records, but had stopped committing";
+    causes.push_back({.kind = wait.stuck ? Cause::kStuck : Cause::kSlowReader,
+                      .text = line.party->name + what,
+                      .length_ns = std::exchange(left_ns, 0)});
+  }
   if (left_ns > 0 || causes.empty()) causes.push_back({.length_ns = left_ns});
   return main_causes(causes);
 }
@@ -245,11 +263,11 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
 void StallFinder::add_load_causes(const Wait& wait, int64_t& left_ns,
                                   std::vector<Cause>& causes) const {
   const Line& line = waits_.lines()[wait.line];
-  Queue queue{wait.backlog_ns >= 0 ? wait.backlog_ns : wait.from_ns};
+  Queue queue{wait.from_ns};
   const auto queues = queues_.find(line.party->clients.front());
-  if (line.activity == Activity::kWrites && wait.backlog_ns >= 0 && queues != queues_.end())
+  if (line.activity == Activity::kWrites && wait.is_backlog() && queues != queues_.end())
     for (const Queue& each : queues->second)
-      if (each.from_ns < wait.to_ns() && wait.to_ns() <= each.to_ns + kSecondNs) queue = each;
+      if (each.from_ns < wait.worst_ns && wait.worst_ns <= each.to_ns + kSecondNs) queue = each;
   const auto add = [&](const Cause& cause) {
     if (!cause || left_ns == 0) return;
     Cause& known = entry_of(cause, causes);
@@ -259,7 +277,7 @@ void StallFinder::add_load_causes(const Wait& wait, int64_t& left_ns,
   };
   for (const Cause& each : queue.causes)
     if (each.kind != Cause::kRoundTrips) add(each);
-  Cause full = causes_.of_cluster().of_bottleneck(line, queue.from_ns, wait.to_ns());
+  Cause full = causes_.of_cluster().of_bottleneck(line, queue.from_ns, wait.worst_ns);
   full.length_ns *= 2;  // a resource at its limit is not full at every look
   add(full);
   for (const Cause& each : queue.causes) add(each);
@@ -285,10 +303,12 @@ std::vector<Stall> StallFinder::explain(const WaitCounts& counts) const {
               .in_doubt = wait.refusals.in_doubt,
               .refused_ns = wait.refusals.first_ns,
               .causes = causes_of(wait),
-              .is_backlog = wait.backlog_ns >= 0});
+              .is_backlog = wait.is_backlog(),
+              .drained_ns = wait.drained_ns});
     for (const int32_t node : line.party->clients)
       stall.members.insert(setup_.clients.at(node).name);
     if (line.log != nullptr) stall.partitions = {line.log->name};
+    if (wait.stuck) stall.stuck[line.log->name] = wait.stuck;
   }
   stalls = merge_stalls(std::move(stalls));
   for (Stall& stall : stalls)
@@ -311,7 +331,7 @@ std::map<std::string, int64_t> StallFinder::unseen_ns(const WaitCounts& counts) 
       outages.back().length_ns = span.to_ns - outages.back().from_ns;
     }
     const auto seen = counts.seen_writes.find(number);
-    for (const auto& [from_ns, length_ns] : outages) {
+    for (const auto& [from_ns, length_ns, is_age] : outages) {
       int64_t left_ns = length_ns;
       if (seen != counts.seen_writes.end())
         for (const Silence& wait : seen->second)
@@ -319,11 +339,11 @@ std::map<std::string, int64_t> StallFinder::unseen_ns(const WaitCounts& counts) 
               std::max<int64_t>(0, std::min(from_ns + length_ns, wait.from_ns + wait.length_ns) -
                                        std::max(from_ns, wait.from_ns));
       int64_t& longest_ns = unseen_ns[line.party->name];
-      if (line.has_expired ||
-          left_ns > 2 * kSecondNs + std::min(2 * line.pace.gap_max_ns, kStallMinNs))
+      if (line.signs.has_expired ||
+          left_ns > 2 * kSecondNs + std::min(2 * line.signs.pace.gap_max_ns, kStallMinNs))
         longest_ns = std::max(longest_ns, length_ns);
     }
-    if (line.has_expired)
+    if (line.signs.has_expired)
       unseen_ns[line.party->name] = std::max(unseen_ns[line.party->name], line.longest.length_ns);
   }
   return unseen_ns;
@@ -374,7 +394,7 @@ void StallFinder::on(const Moment&, const history::ShareBegan& event) {
 const Waits::Line* StallFinder::queue_line(const std::string& group,
                                            const TopicPartition& partition) const {
   const auto found = std::ranges::find_if(waits_.lines(), [&](const Line& line) {
-    return line.is_queue && line.party->group == group && line.log->name == partition;
+    return line.is_queue() && line.party->group == group && line.log->name == partition;
   });
   return found == waits_.lines().end() ? nullptr : &*found;
 }

@@ -77,7 +77,7 @@ using RecordedEvents = EventTypes<
     history::ShareWorked, history::ClientNamed, history::SendDelayed, history::SendRetried,
     history::ReadFrom, history::IdsFound, history::TopicMissed, history::ResourceUsed,
     history::RecordsUnsent, history::TasksAssigned, history::TaskChanged, history::OtherKafkaUsed,
-    history::ClientMoved>;
+    history::ClientMoved, history::RecordProcessed, history::StreamDiscarded>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

@@ -108,6 +108,18 @@ class Drivers(Case):
         self.assertAlmostEqual(real["acked"] - real["read"], run["harm"]["never_processed"], delta=5)
         self.assertAlmostEqual(real["reads"], run["stalls"][0]["ms"] / 1000, delta=2)
 
+    def test_a_driver_commits_as_the_built_in_consumer_does(self):
+        balance = pathlib.Path(__file__).resolve().parents[1] / "analysis/cli/balance"
+        played = json.loads((balance / "committed-but-not-processed.json").read_text(encoding="utf-8")) | {"until": {"time": "35s", "settle": "15s"}}
+        for commit, kind in (("before", "never_processed"), ("after", "finished_again")):
+            harms = []
+            for library in ("built-in", "java"):
+                _, text = self.call("run", played, "--json", f"--set=clients.bill.library={library}",
+                                    f"--set=clients.bill.config.application.commit={commit}")
+                harms.append(json.loads(text[text.index("{"):text.rindex("}") + 1])["harm"])
+            self.assertEqual([[kind]] * 2, [[name for name, count in harm.items() if count] for harm in harms])
+            self.assertAlmostEqual(harms[0][kind], harms[1][kind], delta=25)
+
 
 class Options(Case):
     def test_check_and_compare_and_replay(self):

@@ -84,10 +84,25 @@ class Reads(unittest.TestCase):
         result = run(world(clients=[SHOP], expect={"read_silence_max": "30s"}), "pausing_reader.py")
         self.assertEqual((1, "unexplained"), (result["code"], longest(result, "reads")["cause"]))
 
-    def test_a_program_that_hangs_or_closes_its_consumer_keeps_no_limit(self):
-        for how in ("hang", "close"):
-            result = run(world(seconds=20, clients=[SHOP], expect={"read_silence_max": "10s"}), f"stopping_reader.py {how}")
-            self.assertRegex(result["text"], "(?s)not tested: expect.read_silence_max.*UNSEEN app ran on")
+    def test_a_program_that_closes_its_consumer_keeps_no_limit(self):
+        result = run(world(seconds=20, clients=[SHOP], expect={"read_silence_max": "10s"}), "stopping_reader.py close")
+        self.assertRegex(result["text"], "(?s)not tested: expect.read_silence_max.*UNSEEN app ran on")
+
+    def test_a_program_that_hangs_is_stuck_at_its_commit(self):
+        result = run(world(seconds=20, clients=[SHOP], topics=SINGLE, expect={"read_silence_max": "10s"}), "stopping_reader.py hang")
+        self.assertEqual((1, result["account"]["shop"]["acked"] - 120), (result["code"], result["harm"]["never_processed"]))
+        self.assertRegex(result["text"], "stuck at orders-0@120\nbecause .* had stopped committing")
+
+    def test_a_program_that_loops_on_a_record_is_stuck_there(self):
+        result = run(world(seconds=30, clients=[SHOP], topics=SINGLE), "committing_reader.py 0 100")
+        self.assertEqual(result["account"]["shop"]["acked"] - 100, result["harm"]["never_processed"])
+        self.assertRegex(result["text"], "until the end; stuck at orders-0@100, which it fetched")
+        self.assertEqual("stuck", longest(result, "reads")["cause"])
+
+    def test_a_program_that_commits_once_a_minute_has_no_harm(self):
+        for seconds in (55, 135):
+            played = world(seconds=seconds, clients=[SHOP], topics=SINGLE, expect={"skipped_max": 0, "read_silence_max": "10s"})
+            self.assertIn("PROMISES kept", run(played, "committing_reader.py 60 inf")["text"])
 
     def test_an_assignment_by_topic_ids_breaks_no_promise(self):
         result = run(world(seconds=10, clients=[SHOP]), "new_protocol.py")

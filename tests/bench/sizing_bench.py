@@ -55,7 +55,8 @@ def try_plan(program: str, seed: int) -> Trial:
     predicted = 100 * plan["use"][name]
     simulated = max(each["percent"] for each in run["load"]["busiest"].values())
     waits = any(each["from_ms"] < STEADY_MS[1] and STEADY_MS[0] < each["from_ms"] + each["ms"] for each in run["stalls"])
-    holds = run["report"]["verdict"] == "held" and not any(run["harm"].values()) and not waits and simulated < 97
+    is_harmed = any(count for kind, count in run["harm"].items() if kind != "unsent")  # producers block during the failover
+    holds = run["report"]["verdict"] == "held" and not is_harmed and not waits and simulated < 97
     return Trial(f"{plan['brokers']} brokers, {name} {predicted:.0f}%, simulated {simulated}%: {options}", simulated / predicted, holds,
                  abs(simulated / predicted - 1) <= 0.15)
 

@@ -36,7 +36,8 @@ FOLDERS = ("broker/client", "broker/controller/core", "broker/coordinator", "bro
 # Run in turn, a few seeds of each, until the time is up. The broad ones reach the most code per second, and get every other turn.
 BROAD = ("swarm-everything", "failover-storm", "unusual-settings", "busy-administrator", "late-requests")
 SCENARIOS = ("cluster-swarm", "queue-storm", "disk-storm", "restless-groups", "controller-storm", "vanishing-clients",
-             "idle-clients", "gray-network", "long-outage", "swarm", "exactly-once", "cluster-changes", "groups-rolling", "group", "zombies",
+             "idle-clients", "queue-flood",
+             "gray-network", "long-outage", "swarm", "exactly-once", "cluster-changes", "groups-rolling", "group", "zombies",
              "compaction-under-fire", "controllers-apart", "housekeeping", "rolling-restart", "streams/clicks-per-page", "work-queue",
              "poison-records", "dead-disk", "one-stays-down")
 SEEDS_IN_TURN = 2

@@ -51,6 +51,12 @@ class Mirror(Case):
         self.assertEqual(failover["acked"] - failover["stranded"], failover["read_twice"])
         self.assertIn("refresh.groups.interval.seconds=600", text)
 
+    def test_copies_are_found_under_their_real_name(self):
+        (self.folder / "mm2.properties").write_text(PROPERTIES + "source.cluster.alias=\nreplication.policy.separator=\n", encoding="utf-8")
+        for keys in ({}, {"copies": [{"from": "east/orders", "to": "west/other"}]}):
+            result = self.play(drill([program("shop"), MIRROR], 40, **keys, operations=[{"at": "55s", "do": "fail-over", "clients": ["shop"], "to": "west"}]))
+            self.assertLess(result["failover"]["recovery_point_ms"], 6000)
+
     def test_apache_kafka_at_both_sites(self):
         site = {"brokers": 1, "software": "kafka", "config": {"offsets.topic.num.partitions": 1}}
         single = {f"{topic}replication.factor": 1 for topic in ("", "checkpoints.topic.", "heartbeats.topic.", "offset-syncs.topic.",

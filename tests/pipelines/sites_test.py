@@ -50,6 +50,14 @@ class Counts(Case):
         failover = self.play(drill([SHOP, BILLING, program("aborter", site="west")], copies=COPIES))["failover"]
         self.assertEqual([failover["acked"], 20], [failover["stranded"], failover["read_twice"]])
 
+    def test_a_moved_processor_repeats_the_results_of_what_it_reads_again(self):
+        processor = {**BILLING, "type": "processor", "to": "invoices"}
+        topics = {name: {"replication": 3, "config": {"min.insync.replicas": 2}} for name in ("orders", "invoices")}
+        result = self.play(copied([SHOP, processor], topics=topics, expect={"duplicates_max": 0}))
+        self.assertEqual((1, 0), (result["code"], result["harm"]["dropped"]))
+        self.assertGreaterEqual(result["harm"]["processed_twice"], result["failover"]["read_twice"])
+        self.assertGreaterEqual(result["failover"]["read_twice"], 30)
+
     def test_clients_that_fail_with_their_site_and_stay_are_stalled(self):
         result = self.play("stretched-sites", "--set", 'faults.timeline=[{"at":"40s","kind":"kill","site":"west","restart_after":"never"}]')
         self.assertEqual([1, 200], [result["code"], max(each["ms"] for each in result["stalls"] if each["what"] == "writes") // 1000])
@@ -107,7 +115,7 @@ class Commands(Case):
                            ({"operations": [{**move, "clients": ["shops"]}]}, 'no client "shops"'),
                            ({"copies": [{"from": "orders", "to": "west/orders"}]}, "SITE/TOPIC"),
                            ({"cluster": {"brokers": 3}}, "sites"), ({"scale": "auto"}, "cannot be combined"),
-                           ({"operations": [], "expect": {"skipped_max": 0}}, "fail-over")]:
+                           ({"operations": [], "expect": {"recovery_time_max": "9s"}}, "fail-over")]:
             with self.subTest(keys):
                 done = self.call("lint", self.save(drill([SHOP, BILLING], **keys)))
                 self.assertNotEqual(0, done.returncode)

@@ -34,7 +34,6 @@ const std::set<std::string_view> kNotDrawn = {"rules_off",
                                               "copies",
                                               "remote_storage",
                                               "properties",
-                                              "application.commit",
                                               "application.deadline.ms",
                                               "application.retry.every",
                                               "software",
@@ -258,6 +257,7 @@ class Drawing {
   Json draw() {
     static const OutlineKey kOutline = outline();
     vary(kOutline, Path());
+    for (size_t i = 0; i < scenario_["clients"].size(); ++i) slow_down(Path("/clients") / i);
     return scenario_;
   }
 
@@ -286,6 +286,18 @@ class Drawing {
     if (!drawn_at(path, 0, [&] { return one_in(rarity_); })) return;
     for (int attempt = 1; attempt <= attempts; ++attempt)
       if (propose(path, drawn_at(path, attempt, value))) return;
+  }
+
+  // Only a fault during the work tells fetched, processed and committed records apart, and vary()
+  // would hardly ever set both keys.
+  void slow_down(const Path& client) {
+    if (!is_drawn("record_time") || !is_drawn("application.commit")) return;
+    const auto [commit, ms] = drawn_at(client / "work", 0, [] {
+      return std::pair(any_of<std::string>({"before", "after", "auto", "", "", "", "", ""}),
+                       between({5, 400}));
+    });
+    if (!commit.empty() && propose(client / "config" / "application.commit", commit))
+      propose(client / "record_time", std::to_string(ms) + "ms");
   }
 
   // Adds an item with the keys that it may need. Clients and topics come from the skeleton.

@@ -11,29 +11,29 @@ import pathlib
 import subprocess
 import sys
 import tempfile
+from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
-from recount import recount
+from recount import contradictions, recount
 
 FINE = ("held", "unknown")
 
 
-def miscounted(faultline: pathlib.Path, file: pathlib.Path, harm: dict[str, int]) -> str:
+def miscounted(faultline: pathlib.Path, file: pathlib.Path, run: dict[str, Any]) -> str:
     """Returns the counts of the recorded run that the recount contradicts."""
     recorded = file.with_suffix(".flrun")
-    events = subprocess.run([faultline, "events", recorded, "--kind", "client", "--json"], capture_output=True, text=True, check=False)
-    assert events.returncode == 0 or "has no events of kind" in events.stderr, events.stderr
+    events = subprocess.check_output([faultline, "events", recorded, "--json"], text=True)
     recorded.unlink()
     is_compacted = any(word in file.read_text(encoding="utf-8") for word in ('compact"', "compact,"))
-    counts = recount(events.stdout.splitlines(), is_compacted)
+    canonical = subprocess.run([faultline, "lint", "--canonical", file], capture_output=True, text=True, check=False).stdout
+    clients = json.loads(canonical[canonical.index("{\n"):])["clients"]
+    counts = recount(events.splitlines(), is_compacted, clients)
     # The events of clients show neither the inputs of a stream's results, nor the group of a processor.
-    clients = json.loads(file.read_text(encoding="utf-8"))["clients"]
     groups = {each.get("config", {}).get("group.id", each["id"]) for each in clients if each["type"] == "processor"}
     if len(groups) > 1 or any(each["type"] == "stream" for each in clients):
         del counts["processed_twice"]
-    return "; ".join(f"{kind} is {harm[kind]}, not {least} to {most}" for kind, (least, most) in counts.items()
-                     if not least <= harm[kind] <= most)
+    return contradictions(counts, run)
 
 
 def play(faultline: pathlib.Path, file: pathlib.Path) -> tuple[str, str]:
@@ -46,7 +46,7 @@ def play(faultline: pathlib.Path, file: pathlib.Path) -> tuple[str, str]:
     if done.returncode not in (0, 1, 2):
         return "crash", done.stderr[-300:]
     run = json.loads(done.stdout)
-    if wrong := miscounted(faultline, file, run["harm"]):
+    if wrong := miscounted(faultline, file, run):
         return "miscounted", wrong
     report = run["report"]
     broken = [finding for each in report["properties"] for finding in each["findings"] if finding["kind"] == "violation"]
@@ -62,6 +62,7 @@ def main() -> int:
     parser.add_argument("--seeds", default="1..2000", metavar="A..B")
     parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER")
     options = parser.parse_args()
+    os.environ["FAULTLINE_ASSERT_SUMS"] = "1"
     first, last = map(int, options.seeds.split(".."))
     with tempfile.TemporaryDirectory() as scratch, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         folder = options.keep or pathlib.Path(scratch)

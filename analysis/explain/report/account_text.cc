@@ -17,14 +17,15 @@ constexpr size_t kWorstShown = 3;
 
 std::string silence_text(const check::Silence& silence) {
   if (silence.length_ns <= 0) return "never silent";
-  return fmt::format("longest silence {}, from {}", duration_text(silence.length_ns),
-                     seconds_text(silence.from_ns));
+  return fmt::format("{} {}, from {}", silence.is_age ? "longest delay" : "longest silence",
+                     duration_text(silence.length_ns), seconds_text(silence.from_ns));
 }
 
 std::string producer_line(const check::ClientAccount& client) {
   std::string text = fmt::format("{} sent, {} acked", grouped(client.sent), grouped(client.acked));
   for (const auto& [error, count] : client.refused)
     text += fmt::format(", {} refused ({})", grouped(count), error);
+  if (client.unsent > 0) text += fmt::format(", {} unsent", grouped(client.unsent));
   if (client.in_doubt > 0) text += fmt::format(", {} in doubt", grouped(client.in_doubt));
   text += fmt::format(", {} lost", grouped(client.lost));
   if (client.doubled > 0) text += fmt::format(", {} doubled", grouped(client.doubled));
@@ -49,7 +50,9 @@ std::string producer_line(const check::ClientAccount& client) {
 
 std::string consumer_line(const check::ClientAccount& client) {
   std::string text =
-      fmt::format("{} read, {} skipped", grouped(client.read), grouped(client.skipped));
+      fmt::format("{} read, {} skipped", grouped(client.read), grouped(client.balance.skipped()));
+  if (const uint64_t left = client.balance.missed() - client.balance.skipped(); left > 0)
+    text += fmt::format(", {} not finished", grouped(left));
   if (client.read_again > 0) text += fmt::format(", {} read again", grouped(client.read_again));
   return text + fmt::format("; lag at most {}", grouped(client.lag_max));
 }
@@ -128,27 +131,9 @@ std::string intakes_text(const check::ClientAccount& client) {
   return text;
 }
 
-void add_client(const check::ClientAccount& one, check::ClientAccount& sum) {
-  using Client = check::ClientAccount;
-  for (const auto count :
-       {&Client::sent, &Client::acked, &Client::in_doubt, &Client::lost, &Client::doubled,
-        &Client::processed_twice, &Client::aborted_but_read, &Client::out_of_order, &Client::read,
-        &Client::skipped, &Client::read_again})
-    sum.*count += one.*count;
-  for (const auto time :
-       {&Client::latency_p50_ns, &Client::latency_p99_ns, &Client::latency_max_ns})
-    sum.*time = std::max(sum.*time, one.*time);
-  for (const auto& [error, count] : one.refused) sum.refused[error] += count;
-  sum.lag_max = std::max(sum.lag_max, one.lag_max);
-  if (one.longest_silence.length_ns > sum.longest_silence.length_ns)
-    sum.longest_silence = one.longest_silence;
-  for (const auto& [topic, longest] : one.partition_silences)
-    if (longest.silence.length_ns > sum.partition_silences[topic].silence.length_ns)
-      sum.partition_silences[topic] = longest;
-}
-
 auto harm_of(const check::ClientAccount* client) {
-  return std::tuple(client->lost + client->skipped, client->refused_count() + client->in_doubt,
+  return std::tuple(client->lost + client->balance.missed(),
+                    client->refused_count() + client->in_doubt,
                     client->doubled + client->out_of_order + client->read_again,
                     client->longest_silence.length_ns);
 }
@@ -183,7 +168,7 @@ check::Account summed(const check::Account& account) {
     shown.push_back(
         {.name = grouped(all.size()) + (check::writes(type) ? " producers" : " consumers"),
          .type = type});
-    for (const check::ClientAccount* client : all) add_client(*client, shown.back());
+    for (const check::ClientAccount* client : all) shown.back().add(*client);
     for (size_t i = 0; i < kWorstShown; ++i) {
       const auto worst = std::ranges::max_element(all, {}, harm_of);
       shown.emplace_back(**worst).name.insert(0, "worst: ");

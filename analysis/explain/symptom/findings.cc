@@ -85,6 +85,23 @@ class CaseSearch {
     return std::nullopt;
   }
 
+  // Returns the client's last event, with the first record that it has missed, if there is one.
+  Finding last_step(std::string observed, const check::Balance& balance) const {
+    uint64_t index = events_.size() - 1;
+    while (index > 0 && events_.node_name(events_.header(index).node) != felt_.who) --index;
+    const EventHeader header = events_.header(index);
+    check::Subject subject{.name = felt_.who};
+    if (balance.missed_at >= 0)
+      subject = {
+          .partition = balance.missed_in, .from = balance.missed_at, .end = balance.missed_at + 1};
+    return {.kind = Finding::Kind::kNote,
+            .subject = std::move(subject),
+            .since_ns = header.time_ns,
+            .detected_ns = header.time_ns,
+            .observed = std::move(observed),
+            .events = {header.id}};
+  }
+
  private:
   // Returns the group of the client that the event belongs to, if felt_.who is in the same group;
   // otherwise empty.
@@ -157,6 +174,13 @@ std::optional<Finding> worst_case(const sim::RunFile& run, const scenarios::Scen
   const auto client = std::ranges::find(report.account, felt.who, &check::ClientAccount::name);
   if (client == report.account.end()) return std::nullopt;
   CaseSearch search(run, scenario, felt);
+  if (symptom.kind != nullptr) {
+    const bool is_unread = symptom.kind->count == &check::Harm::never_processed;
+    std::optional<Finding> jump =
+        is_unread && client->balance.skipped() > 0 ? search.jump(false) : std::nullopt;
+    if (jump) return jump;
+    return search.last_step(to_text(symptom, felt), is_unread ? client->balance : check::Balance{});
+  }
   const bool is_reader = client->type == check::ClientType::kConsumer;
   switch (symptom.word) {
     case Word::kSkipped: return search.jump(false);
@@ -205,7 +229,14 @@ Result<why::ExplainOptions> to_explain(const sim::RunFile& run, const Symptom& s
     return fail(ErrorCode::kInvalidArgument,
                 "the run does not show this symptom: " + to_string(symptom));
   why::ExplainOptions options;
-  options.wants_stall = symptom.is_any_stall || all.front().is_backlog;
+  const bool is_left_waiting =
+      symptom.kind != nullptr && std::ranges::any_of(report.stalls, [&](const check::Stall& each) {
+        const auto left = each.activity == check::Activity::kReads ? &check::Harm::never_processed
+                                                                   : &check::Harm::unsent;
+        return symptom.kind->count == left && each.members.contains(all.front().who) &&
+               (each.is_endless || left == &check::Harm::unsent);
+      });
+  options.wants_stall = symptom.is_any_stall || all.front().is_backlog || is_left_waiting;
   if (options.wants_stall) return options;
   options.finding =
       worst_case(run, scenarios::played_by(run.info.seed, scenario), report, symptom, all.front());
@@ -214,13 +245,22 @@ Result<why::ExplainOptions> to_explain(const sim::RunFile& run, const Symptom& s
                 fmt::format("{} has skipped {} records, but no jump of its position was found; a "
                             "queue skips the records that retention or delete-records has deleted",
                             all.front().who, all.front().count));
-  options.symptom =
-      fmt::format("{}: {}", to_string(symptom.word), to_text(symptom.word, all.front()));
+  options.symptom = fmt::format(
+      "{}: {}", symptom.kind != nullptr ? symptom.kind->symptom : to_string(symptom.word),
+      to_text(symptom, all.front()));
   constexpr size_t kSteps = 13;  // enough to include a node that was away and came back
   options.steps_max = kSteps;
   if (options.finding) return options;
   options.property = property_of(symptom.word);
-  if (!options.property.empty()) options.writer = all.front().who;
+  // No checker follows records with acks=0, or the results of a stream.
+  const check::PropertyResult* const result = report.property(options.property);
+  if (options.property.empty()) return options;
+  if (result != nullptr && !result->findings.empty()) {
+    options.writer = all.front().who;
+    return options;
+  }
+  options.property.clear();
+  options.finding = CaseSearch(run, scenario, all.front()).last_step(options.symptom, {});
   return options;
 }
 

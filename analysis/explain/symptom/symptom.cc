@@ -124,20 +124,20 @@ Observation lagged(const Symptom& symptom, const check::ClientAccount& client,
   return {};
 }
 
-uint64_t count_of(Word word, const check::ClientAccount& client) {
-  switch (word) {
-    case Word::kLost: return client.lost;
-    case Word::kDuplicated:
-      return std::max(client.harm().doubled + client.processed_twice, client.read_again);
-    case Word::kSkipped: return client.skipped;
-    case Word::kWentBack: return client.read_again;
-    case Word::kRefused: return client.harm().refused;
-    case Word::kOutOfOrder: return client.out_of_order;
-    case Word::kStuck:
-    case Word::kSlow: return 0;  // a length, not a count
-  }
-  return 0;
+// Users also call a record duplicated, or say that a group went back, if it was only fetched again.
+uint64_t count_of(const Symptom& symptom, const check::ClientAccount& client) {
+  const check::Harm harm = client.harm();
+  if (symptom.kind != nullptr) return harm.*symptom.kind->count;
+  if (symptom.word == Word::kSkipped) return client.balance.skipped();
+  uint64_t count = 0;
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (kind.symptom == known(symptom.word).name) count += harm.*kind.count;
+  const bool includes_fetches =
+      symptom.word == Word::kDuplicated || symptom.word == Word::kWentBack;
+  return std::max(count, includes_fetches ? client.read_again : 0);
 }
+
+bool is_word(std::string_view name) { return std::ranges::count(kKnown, name, &Known::name) > 0; }
 
 }  // namespace
 
@@ -165,18 +165,29 @@ std::string all_words() {
 
 Result<Symptom> parse(std::string_view text) {
   const size_t colon = text.find(':');
-  const std::vector<Word> words = words_like(text.substr(0, colon));
+  std::string name = plain_word(text.substr(0, colon));
+  Symptom symptom{.who = colon == text.npos ? "" : std::string(text.substr(colon + 1)),
+                  .is_any_stall = has_word("outage,stall,stalled,unavailable", name)};
+  std::string expected = all_words();
+  for (const check::HarmKind& kind : check::kHarmKinds) {
+    if (name == plain_word(kind.label) || name == plain_word(kind.key)) name = kind.symptom;
+    if (is_word(kind.symptom)) continue;
+    expected += fmt::format(", {}", kind.symptom);
+    if (name == kind.symptom) symptom.kind = &kind;
+  }
+  if (symptom.kind != nullptr) return symptom;
+  const std::vector<Word> words = words_like(name);
   if (words.empty())
     return fail(ErrorCode::kInvalidArgument,
-                fmt::format("{}: expected one of these: {}", text.substr(0, colon), all_words()));
-  return Symptom{.word = words.front(),
-                 .who = colon == text.npos ? "" : std::string(text.substr(colon + 1)),
-                 .is_any_stall = has_word("outage,stall,stalled,unavailable",
-                                          plain_word(text.substr(0, colon)))};
+                fmt::format("{}: expected one of these: {}", text.substr(0, colon), expected));
+  symptom.word = words.front();
+  return symptom;
 }
 
 std::string to_string(const Symptom& symptom) {
-  return std::string(symptom.is_any_stall ? "stalled" : to_string(symptom.word)) +
+  return std::string(symptom.kind != nullptr ? symptom.kind->symptom
+                     : symptom.is_any_stall  ? "stalled"
+                                             : to_string(symptom.word)) +
          (symptom.who.empty() ? "" : " by " + symptom.who);
 }
 
@@ -205,13 +216,13 @@ std::vector<Observation> felt(const Symptom& symptom, const check::CheckReport& 
       if (wait.count > 0) all.push_back(std::move(wait));
       continue;
     }
-    const uint64_t count = count_of(symptom.word, client);
+    const uint64_t count = count_of(symptom, client);
     if (count == 0) continue;
     // The records that a consumer should have read, each counted once.
     const uint64_t own =
         check::writes(client.type)
             ? client.sent
-            : client.read - std::min(client.read, client.read_again) + client.skipped;
+            : client.read - std::min(client.read, client.read_again) + client.balance.skipped();
     const double share = static_cast<double>(count) / static_cast<double>(std::max(own, count));
     const auto worked_ns = static_cast<double>((course.end - course.begin).ns);
     all.push_back({.who = client.name,
@@ -239,6 +250,11 @@ std::string span_text(Duration span) {
   const int64_t tenths = (s + 180) / 360;
   if (tenths < 480) return fmt::format("{}.{} h", tenths / 10, tenths % 10);
   return fmt::format("{} days", (tenths + 120) / 240);
+}
+
+std::string to_text(const Symptom& symptom, const Observation& felt) {
+  if (symptom.kind == nullptr) return to_text(symptom.word, felt);
+  return fmt::format("{}: {}", symptom.kind->text(report::grouped(felt.count)), felt.who);
 }
 
 std::string to_text(Word word, const Observation& felt) {

@@ -35,8 +35,10 @@ std::string all_words();  // for error messages
 
 struct Symptom {
   Word word = Word::kLost;
-  std::string who;            // id of a client; empty: any
-  std::string topic;          // for a wait, the topic; empty: any
+  std::string who;    // id of a client; empty: any
+  std::string topic;  // for a wait, the topic; empty: any
+  // A kind of harm that no Word describes. It replaces `word`.
+  const check::HarmKind* kind = nullptr;
   bool is_any_stall = false;  // for kStuck: also one that ends by itself
 };
 
@@ -73,6 +75,7 @@ std::vector<Observation> felt(const Symptom& symptom, const scenarios::Scenario&
 
 // "2,400 records of shop, as many as it handles in 40 min", "shop waits for 94 s".
 std::string to_text(Word word, const Observation& felt);
+std::string to_text(const Symptom& symptom, const Observation& felt);
 std::string span_text(Duration span);  // "40 min"
 
 // Returns a predicate: does another run show at least half as much?

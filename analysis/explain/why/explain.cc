@@ -195,7 +195,9 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
         .weight = mark->is_end ? 2 : 1;
   }
   const std::string& client = *stall.clients.begin();
-  add(stall.from_ns, 0, client, fmt::format("its {} stop", to_string(stall.activity)));
+  add(stall.from_ns, 0, client,
+      fmt::format("its {} {}", to_string(stall.activity),
+                  stall.is_backlog ? "fall behind" : "stop"));
   if (const std::optional<uint64_t> proof = proof_of(events, report, stall)) {
     const EventHeader header = events.header(*proof);
     add(header.time_ns, header.id, events.node_name(header.node), stall.cause().text).is_decision =
@@ -210,7 +212,10 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
   }
   if (stall.refused_ns != INT64_MAX) add(stall.refused_ns, 0, client, "gives up its first record");
   add(stall.to_ns(), 0, client,
-      (stall.is_endless ? "is still waiting after " : "continues after ") +
+      (stall.is_backlog ? (stall.is_endless ? "is still behind; " : "has caught up; ") +
+                              std::string("it was late by up to ")
+       : stall.is_endless ? "is still waiting after "
+                          : "continues after ") +
           check::length_text(stall.length_ns))
       .is_symptom = true;
   keep_lightest(told.steps, ExplainOptions().steps_max);

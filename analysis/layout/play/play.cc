@@ -133,24 +133,38 @@ Result<Stage> set_stage(const Cluster& cluster, const PlayTerms& terms) {
 
 std::string answer_of(const Watch& watch, const std::vector<uint32_t>& killed, bool is_frozen) {
   const Aftermath aftermath = watch.aftermath(killed, is_frozen);
-  return nlohmann::json{
-      {"fates", aftermath.fates}, {"leaders", aftermath.leaders}, {"lost", watch.lost()}}
+  return nlohmann::json{{"fates", aftermath.fates},
+                        {"leaders", aftermath.leaders},
+                        {"suspect", watch.suspects_loss()}}
       .dump();
 }
 
-void take_answer(const std::string& answer, PlayedFailure& failure) {
+// Returns whether the failure may have lost records.
+bool take_answer(const std::string& answer, PlayedFailure& failure) {
   const nlohmann::json json = nlohmann::json::parse(answer, nullptr, false);
   if (json.is_discarded()) {
     failure.stopped_because = "the simulated cluster crashed or made no progress";
-    return;
+    return false;
   }
   json["fates"].get_to(failure.played.fates);
   json["leaders"].get_to(failure.played.leaders);
-  json["lost"].get_to(failure.lost);
   for (uint32_t partition = 0; partition < failure.played.fates.size(); ++partition)
     if (failure.played.fates[partition] != failure.predicted.fates[partition] ||
         failure.played.leaders[partition] != failure.predicted.leaders[partition])
       failure.differing.push_back(partition);
+  return json["suspect"].get<bool>();
+}
+
+// The simulations of play() end before the records are read back, to save time. This one is what
+// `faultline run` makes of the failure's scenario, so it has the same counts and verdict.
+void judge_in_full(const scenarios::Scenario& scenario, PlayedFailure& failure) {
+  const check::CheckReport report =
+      scenarios::run_scenario(scenario, {.seed = scenario.seed}).report;
+  failure.lost = report.harm().lost;
+  if (failure.lost > 0) return;
+  if (report.verdict == check::Verdict::kViolated)
+    failure.stopped_because = "a promise was broken; `faultline run` on its scenario names it";
+  if (report.verdict == check::Verdict::kUnknown) failure.stopped_because = report.why_unknown;
 }
 
 // Reports progress while the cluster starts, which takes long if it is large.
@@ -197,6 +211,14 @@ const PlayedFailure* Playing::most_telling() const {
   return found == failures.end() ? &failures.front() : &*found;
 }
 
+static void count_losses(const Stage& stage, const Cluster& cluster, const PlayTerms& terms,
+                         PlayedFailure& failure) {
+  if (terms.is_interrupted && terms.is_interrupted())
+    failure.stopped_because = "a leader lacked acknowledged records, which were not counted";
+  else
+    judge_in_full(with_failure(stage, cluster, failure.down, failure.rack), failure);
+}
+
 Result<Playing> play(const Cluster& cluster, const PlayTerms& terms) {
   TRY_ASSIGN(const Stage stage, set_stage(cluster, terms));
   const std::vector<PartitionState> states = states_on_stage(cluster);
@@ -220,6 +242,7 @@ Result<Playing> play(const Cluster& cluster, const PlayTerms& terms) {
   };
   Beginning beginning(watch, tell);
   std::vector<uint32_t> killed;
+  std::vector<size_t> suspects;
   const auto next = [&]() -> std::optional<size_t> {
     const bool is_interrupted = terms.is_interrupted && terms.is_interrupted();
     const bool has_time =
@@ -229,9 +252,10 @@ Result<Playing> play(const Cluster& cluster, const PlayTerms& terms) {
   const auto choose = [&]() {
     const std::optional<size_t> number =
         forks.branch(next, [&](size_t at, const std::string& answer) {
-          take_answer(answer, playing.failures[at]);
+          const bool is_suspect = take_answer(answer, playing.failures[at]);
+          if (is_suspect) suspects.push_back(at);
           ++played;
-          differing += playing.failures[at].is_as_predicted() ? 0 : 1;
+          differing += playing.failures[at].is_as_predicted() && !is_suspect ? 0 : 1;
           tell();
         });
     if (!number) return sim::FaultPlan();
@@ -252,6 +276,7 @@ Result<Playing> play(const Cluster& cluster, const PlayTerms& terms) {
                        .observer = &beginning});
   if (forks.is_child()) forks.answer("");  // the run was aborted
   playing.failures.resize(begun);
+  for (const size_t at : suspects) count_losses(stage, cluster, terms, playing.failures[at]);
   playing.stopped_because = result.stopped_because;
   const size_t silent = watch.aftermath({}).count(Fate::kRefusing);
   if (playing.stopped_because.empty() && silent > 0)

@@ -38,7 +38,7 @@ struct PlayedFailure {
   bool loses_majority = false;   // of the controllers
   Aftermath predicted;
   Aftermath played;
-  uint64_t lost = 0;                // acknowledged records that the new leaders lack
+  uint64_t lost = 0;                // as `faultline run` counts them
   std::string stopped_because;      // why the run did not finish
   std::vector<uint32_t> differing;  // partitions whose fate differs from the prediction
 

@@ -37,9 +37,7 @@ void Watch::on_event(const sim::EventView& event) {
   } else if (header.kind == LeaderBegan::kType.id) {
     with_payload<LeaderBegan>(event.contents(), [&](const LeaderBegan& began) {
       const uint32_t partition = number_of(began.topic, began.partition);
-      if (partition == kNobody) return;
-      const Offset missing = acked_end_[partition] - began.end_offset;
-      if (missing > 0) lost_ += static_cast<uint64_t>(missing);
+      suspects_loss_ |= partition != kNobody && began.end_offset < acked_end_[partition];
     });
   } else if (header.kind == WatermarkMoved::kType.id) {
     with_payload<WatermarkMoved>(event.contents(), [&](const WatermarkMoved& moved) {

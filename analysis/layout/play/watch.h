@@ -32,8 +32,8 @@ class Watch final : public sim::EventObserver {
   // healthy partitions. So a partition also counts as served if it commits the record of the probe,
   // which has acks=1.
   Aftermath aftermath(std::span<const uint32_t> down, bool is_frozen = false) const;
-  // Returns how many acknowledged records were missing when a later leader began.
-  uint64_t lost() const { return lost_; }
+  // Returns whether a leader began without an acknowledged offset. Only a whole run counts losses.
+  bool suspects_loss() const { return suspects_loss_; }
 
  private:
   uint32_t number_of(const std::string& topic, int32_t partition) const;
@@ -48,7 +48,7 @@ class Watch final : public sim::EventObserver {
   std::vector<Offset> acked_end_;
   std::vector<Offset> committed_;  // the highest high watermark
   check::ClusterState cluster_;
-  uint64_t lost_ = 0;
+  bool suspects_loss_ = false;
   std::function<void()> on_healing_;
   bool is_over_ = false;
 };

@@ -48,6 +48,8 @@ class Result:
     report: Mapping[str, Any]  # each property with its checks and findings
     rules: str = field(default="", kw_only=True)  # "kafka-4.4", "kafka-4.1", or "faultline", which is safer than Kafka
     stalls: Sequence[Mapping[str, Any]] = field(default=(), kw_only=True)  # the longest first; see docs/outages.md
+    harm: Mapping[str, int] = field(default_factory=dict, kw_only=True)  # the count of each kind, such as "never_processed"
+    json: Mapping[str, Any] = field(default_factory=dict, kw_only=True)  # all that `faultline run --json` prints
 
     @property
     def findings(self) -> list[Finding]:
@@ -184,7 +186,8 @@ def result_fields(line: str) -> dict[str, Any]:
     told = json.loads(line)
     names = ("scenario", "seed", "fingerprint", "lost", "outcome", "account", "report")
     return {**{name: told[name] for name in names}, "queues": told.get("queues", {}), "verdict": told["report"]["verdict"],
-            "event_count": told["events"], "rules": told.get("rules", ""), "stalls": told.get("stalls", [])}
+            "event_count": told["events"], "rules": told.get("rules", ""), "stalls": told.get("stalls", []),
+            "harm": told.get("harm", {}), "json": told}
 
 
 def _run(line: str, path: Path, folder: tempfile.TemporaryDirectory[str]) -> Run:

@@ -122,12 +122,30 @@ public class Driver {
     producer.flush();
   }
 
+  static boolean tryCommit() {
+    try {
+      consumer.commitSync();
+      return true;
+    } catch (KafkaException error) {
+      return false;
+    }
+  }
+
+  static void rewind(ConsumerRecords<String, String> records) {
+    for (TopicPartition each : records.partitions())
+      if (consumer.assignment().contains(each)) consumer.seek(each, records.records(each).get(0).offset());
+  }
+
   static void consume() throws InterruptedException {
     if (job.containsKey("subscribe")) consumer.subscribe(List.of(job.get("topics").split(",")));
     else consumer.assign(partitions);
     while (!stopping) {
       ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(500));
       if (records.isEmpty()) continue;
+      if (job.get("commit").equals("before") && !tryCommit()) {
+        rewind(records);
+        continue;
+      }
       if (producer != null) producer.beginTransaction();
       Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>();
       for (ConsumerRecord<String, String> record : records) {
@@ -136,9 +154,8 @@ public class Driver {
         if (producer != null) send(job.get("to"), null, record.key(), record.value());
         ends.put(new TopicPartition(record.topic(), record.partition()), new OffsetAndMetadata(record.offset() + 1));
       }
-      if (producer != null && !endTransaction(ends))
-        for (TopicPartition each : records.partitions())
-          if (consumer.assignment().contains(each)) consumer.seek(each, records.records(each).get(0).offset());
+      if (producer != null && !endTransaction(ends)) rewind(records);
+      if (job.get("commit").equals("after")) tryCommit();
     }
     consumer.close();
   }

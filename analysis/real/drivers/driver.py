@@ -91,6 +91,9 @@ class Librdkafka:
         offsets = [self.kafka.TopicPartition(*place, end) for place, end in ends.items()]
         self.producer.send_offsets_to_transaction(offsets, self.consumer.consumer_group_metadata())
 
+    def commit(self) -> None:
+        self.consumer.commit(asynchronous=False)
+
     def seek(self, place: tuple[str, int], offset: int) -> None:
         if any((each.topic, each.partition) == place for each in self.consumer.assignment()):
             self.consumer.seek(self.kafka.TopicPartition(*place, offset))
@@ -161,6 +164,9 @@ class KafkaPython:
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = {self.kafka.TopicPartition(*place): self.kafka.structs.OffsetAndMetadata(end, "", -1) for place, end in ends.items()}
         self.producer.send_offsets_to_transaction(offsets, self.consumer.group_metadata())
+
+    def commit(self) -> None:
+        self.consumer.commit()
 
     def seek(self, place: tuple[str, int], offset: int) -> None:
         if place in self.consumer.assignment():
@@ -248,10 +254,26 @@ def produce() -> None:
     library.producer.flush()
 
 
+def try_commit() -> bool:
+    try:
+        library.commit()
+    except library.errors:
+        return False
+    return True
+
+
+def rewind(records: list[Record]) -> None:
+    for place, offset in {each[:2]: each.offset for each in reversed(records)}.items():
+        library.seek(place, offset)
+
+
 def consume() -> None:
     library.begin_reading()
     while not stopping:
         records = library.poll()
+        if records and JOB["commit"] == "before" and not try_commit():
+            rewind(records)
+            continue
         if records and library.producer is not None:
             library.producer.begin_transaction()
         for record in records:
@@ -260,8 +282,9 @@ def consume() -> None:
             if library.producer is not None:
                 send(JOB["to"], None, record.key, record.value or b"")
         if records and library.producer is not None and not end_transaction({each[:2]: each.offset + 1 for each in records}):
-            for place, offset in {each[:2]: each.offset for each in reversed(records)}.items():
-                library.seek(place, offset)
+            rewind(records)
+        if records and JOB["commit"] == "after":
+            try_commit()
     library.consumer.close()
 
 

@@ -154,8 +154,10 @@ class Examination {
     const check::FollowedInput& usual = healthy_.inputs.begin()->second.front();
     const bool is_relay = usual.result_count() == 1 && healthy_.inputs.size() == 1;
     if (!is_relay) return {};
-    return {
-        .duplicates_max = review_.forbids_repeats() ? 0 : -1, .dropped_max = 0, .waiting_max = 0};
+    scenarios::Expectation limits{.waiting_max = 0};
+    limits.harm_max[&check::Harm::dropped] = 0;
+    if (review_.forbids_repeats()) limits.harm_max[&check::Harm::doubled] = 0;
+    return limits;
   }
 
   void note_insight(const Sighting* shifted) {

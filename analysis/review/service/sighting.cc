@@ -109,7 +109,7 @@ class Habits final : public sim::EventObserver {
 
 void add_instance(check::ClientAccount& client, Sighting& seen) {
   seen.libraries.merge(client.libraries);
-  seen.skipped += client.skipped;
+  seen.skipped += client.balance.skipped();
   seen.read_again += client.read_again;
   for (check::Intake& intake : client.intakes) {
     seen.is_followed |= intake.is_followed();

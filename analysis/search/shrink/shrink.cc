@@ -81,8 +81,7 @@ Result<std::string> wanted_signature(const Scenario& scenario, uint64_t seed,
         ErrorCode::kInvalidArgument,
         "the run is " + std::string(to_string(result.report.verdict)) +
             "; there is nothing to shrink" +
-            (result.report.records_lost_permitted > 0 ? "; --symptom lost shrinks permitted losses"
-                                                      : ""));
+            (result.report.harm().lost > 0 ? "; --symptom lost shrinks permitted losses" : ""));
   if (property.empty()) return all.front();
   for (const std::string& signature : all)
     if (property_of(signature) == property) return signature;

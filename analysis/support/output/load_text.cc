@@ -108,7 +108,14 @@ void add_lags(const check::CheckReport& report, OutcomeLines& lines) {
   std::string text =
       fmt::format("of {} reached {} at {}, and ", worst.name,
                   records_text(report.load, worst.records), length_text(worst.at_ns));
-  if (worst.drain_ns < 0)
+  const bool lasts = worst.drain_ns < 0 || std::ranges::any_of(
+                                               report.stalls,
+                                               [&](const check::Stall& each) {
+                                                 return each.is_endless &&
+                                                        each.activity == check::Activity::kReads &&
+                                                        each.clients.contains(worst.name);
+                                               });
+  if (lasts)
     text += "did not drain";
   else
     text += worst.needed_rest ? "drained only when the producers had stopped"
@@ -116,8 +123,8 @@ void add_lags(const check::CheckReport& report, OutcomeLines& lines) {
   for (size_t i = 1; i < std::min<size_t>(all.size(), 3); ++i)
     text += fmt::format("; {}: {}", all[i].name, grouped(static_cast<uint64_t>(all[i].records)));
   if (all.size() > 3) text += fmt::format("; and {} more", all.size() - 3);
-  lines.push_back({"LAG", std::move(text),
-                   worst.drain_ns < 0 || worst.needed_rest ? Mood::kWarning : Mood::kPlain});
+  lines.push_back(
+      {"LAG", std::move(text), lasts || worst.needed_rest ? Mood::kWarning : Mood::kPlain});
 }
 
 }  // namespace
@@ -125,18 +132,6 @@ void add_lags(const check::CheckReport& report, OutcomeLines& lines) {
 OutcomeLines load_lines(const check::CheckReport& report) {
   const check::Load& load = report.load;
   OutcomeLines lines;
-  int64_t unsent = 0;
-  std::vector<std::string> producers;
-  for (const auto& [name, records] : load.unsent) {
-    unsent += records;
-    producers.push_back(name);
-  }
-  if (unsent > 0)
-    lines.push_back(
-        {"UNSENT",
-         fmt::format("{}: {} could not keep the rate, because earlier records had to wait",
-                     records_text(load, unsent), check::list_text(producers)),
-         Mood::kWarning});
   add_bottlenecks(load, lines);
   add_catch_ups(load, lines);
   add_lags(report, lines);

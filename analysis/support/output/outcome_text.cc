@@ -149,11 +149,8 @@ std::set<std::string> remarks_of(const check::CheckReport& report) {
   for (const OutcomeLine& line : remarks_on(report))
     remarks.insert(fmt::format("{} {}", line.label, line.text));
   // These are the same for all seeds, so that a campaign can count them.
-  if (report.failover && report.failover->sum_of(&check::Failover::Mover::read_twice) > 0)
-    remarks.insert("WARNING records were read twice after the failover");
   for (const OutcomeLine& line : load_lines(report))
-    for (const auto& [label, text] : {std::pair("UNSENT", "producers could not keep their rate"),
-                                      {"FULL", "a resource was full; `run` names it"},
+    for (const auto& [label, text] : {std::pair("FULL", "a resource was full; `run` names it"),
                                       {"BEHIND", "a broker did not catch up under load"},
                                       {"LAG", "a group did not catch up under load"}})
       if (line.label == label && line.mood == Mood::kWarning)

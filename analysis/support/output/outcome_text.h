@@ -68,8 +68,9 @@ struct RunCounts {
 // Returns a line for each kind of harm that has occurred, except for losses and stalls.
 OutcomeLines harm_lines(const check::CheckReport& report);
 OutcomeLines harm_lines(const RunCounts& counts);
-// Returns the worst of these, such as "3 records stored again", or an empty string.
-std::string worst_harm_text(const check::CheckReport& report);
+// Returns the worst of these, such as "3 records stored again", or an empty string. It looks
+// either at the mild kinds or at the others.
+std::string worst_harm_text(const check::CheckReport& report, bool is_mild);
 // Returns the lines PERMITTED, WARNING and SCALE that a campaign counts, each as "LABEL text".
 std::set<std::string> remarks_of(const check::CheckReport& report);
 
@@ -80,7 +81,7 @@ OutcomeLines stall_lines(const RunCounts& counts);
 // Returns the lines LOST, TWICE, SKIPPED and STALLED of a failover. `lost`: in the whole run.
 OutcomeLines failover_lines(const check::Failover& failover, uint64_t lost);
 
-// Returns the lines UNSENT, FULL, CAUGHT UP or BEHIND, and LAG, as far as they apply.
+// Returns the lines FULL, CAUGHT UP or BEHIND, and LAG, as far as they apply.
 OutcomeLines load_lines(const check::CheckReport& report);
 // Describes a scale model, and what it cannot tell.
 std::string scale_text(const check::Scale& scale);

@@ -72,6 +72,16 @@ std::string stall_text(const Stall& stall) {
     text += " until the end";
   else if (stall.outlasts_faults && !stall.is_backlog)
     text += " until the run healed all faults (until.time)";
+  else if (stall.is_backlog)
+    text += fmt::format(" to {}.{} s", stall.to_ns() / check::kSecondNs,
+                        stall.to_ns() / 100'000'000 % 10);
+  if (!stall.stuck.empty()) {
+    const auto& [partition, stuck] = *stall.stuck.begin();
+    text += fmt::format("; stuck at {}@{}", partition.to_string(), stuck.offset);
+    if (stuck.fetches > 1) text += fmt::format(", which it fetched {} times", stuck.fetches);
+    if (const size_t more = stall.stuck.size() - 1; more > 0)
+      text += fmt::format(", and in {} more partition{}", more, more == 1 ? "" : "s");
+  }
   if (stall.refused > 0)
     text +=
         fmt::format("; {} record{} refused", grouped(stall.refused), stall.refused == 1 ? "" : "s");

@@ -48,7 +48,7 @@ std::string lesser_effect(const check::CheckReport& report, const OutcomeLines& 
       return line.label == label && line.mood >= Mood::kWarning;
     });
   };
-  if (const std::string harm = worst_harm_text(report); !harm.empty())
+  if (const std::string harm = worst_harm_text(report, /*is_mild=*/false); !harm.empty())
     return "The run ended with " + harm;
   if (warns("SKIPPED")) return "A group skipped records after the failover";
   if (warns("TWICE")) return "A group read records twice after the failover";
@@ -60,6 +60,8 @@ std::string lesser_effect(const check::CheckReport& report, const OutcomeLines& 
       return fmt::format("No space was left on {} from {} on", full.text(),
                          length_text(full.from_ns));
   if (!report.stalls.empty()) return stall_effect(report);
+  if (const std::string harm = worst_harm_text(report, /*is_mild=*/true); !harm.empty())
+    return "The run ended with " + harm;
   if (warns("BEHIND")) return "A broker did not catch up under load";
   if (warns("FULL"))
     return fmt::format("No client waited for {} or more, but {}", length_text(check::kStallMinNs),

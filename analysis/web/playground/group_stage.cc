@@ -20,7 +20,7 @@ using ProducerEvents =
     check::EventTypes<history::RecordKeyed, history::SendInvoked, history::SendAcked>;
 using MemberEvents =
     check::EventTypes<history::GroupJoining, history::GroupAssigned, history::GroupRevoked,
-                      history::PositionReset, history::WorkBegan, scenarios::RecordProcessed,
+                      history::PositionReset, history::WorkBegan, history::RecordProcessed,
                       history::CommitSent, history::CommitAnswered, history::CommittedFound,
                       history::NodeCrashed, history::NodeStopped, history::FaultInjected,
                       history::FaultHealed>;
@@ -117,7 +117,7 @@ void GroupStage::on(Member& member, const history::WorkBegan& event) {
   }
 }
 
-void GroupStage::on(Member& member, const scenarios::RecordProcessed& event) {
+void GroupStage::on(Member& member, const history::RecordProcessed& event) {
   ++partitions_[event.partition].at(event.offset).processed;
   member.progress[event.partition].unfinished = event.offset + 1;
 }

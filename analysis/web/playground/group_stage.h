@@ -13,7 +13,6 @@
 #include "broker/history/machines.h"
 #include "broker/history/sends.h"
 #include "broker/history/work.h"
-#include "scenarios/harness/run/record_processed.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/recorder.h"
 
@@ -80,7 +79,7 @@ class GroupStage {
   void on(Member& member, const history::GroupRevoked& event);
   void on(Member& member, const history::PositionReset& event);
   void on(Member& member, const history::WorkBegan& event);
-  void on(Member& member, const scenarios::RecordProcessed& event);
+  void on(Member& member, const history::RecordProcessed& event);
   void on(Member& member, const history::CommitSent& event);
   void on(Member& member, const history::CommitAnswered& event);
   void on(Member& member, const history::CommittedFound& event);

@@ -178,7 +178,8 @@ bool RecordStates::judge(const ShareRules& rules, const Limits& limits, const st
 }
 
 void RecordStates::take_back(const ShareRules& rules, const Limits& limits, Run& run) {
-  const bool is_last = rules.limit_deliveries && run.deliveries >= limits.deliveries_max;
+  const int most = limits.deliveries_max - (rules.use_all_deliveries ? 0 : 1);
+  const bool is_last = rules.limit_deliveries && run.deliveries >= most;
   run = {
       run.last, is_last ? RecordState::kArchived : RecordState::kAvailable, run.deliveries, {}, {}};
 }

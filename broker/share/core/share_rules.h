@@ -12,6 +12,8 @@ struct ShareRules {
   // A record that was delivered too often is archived. Otherwise a record that kills its readers
   // comes back forever.
   bool limit_deliveries = true;
+  // A record is archived only after its last delivery. Otherwise it gets one attempt too few.
+  bool use_all_deliveries = true;
   // A member that is silent for too long loses its records.
   bool take_back_late = true;
   // A verdict is stored before the member learns that it counts. Otherwise a record that is

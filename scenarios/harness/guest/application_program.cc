@@ -20,13 +20,12 @@
 #include "scenarios/harness/run/site_events.h"
 #include "scenarios/harness/run/working_time.h"
 #include "scenarios/harness/schema/config.h"
+#include "scenarios/harness/schema/library_clients.h"
 #include "sim/guest/guest_program.h"
 
 namespace faultline::scenarios {
 namespace {
 
-// If it is set, drivers are measured like the programs of users, to test that measurement.
-constexpr const char* kWireOnlyVariable = "FAULTLINE_WIRE_ONLY";
 constexpr Duration kGracePeriod = seconds(30);  // as in Kubernetes
 constexpr int kTerminated = 128 + 15;
 constexpr uint64_t kProgram = 0;  // the process itself; its Kafka clients are numbered from 1
@@ -159,7 +158,10 @@ class ApplicationObserver final : public guest::GuestObserver {
     if (client_.worker != WorkerKind::kNone) life_.has_ended = time_.is_due() || life_.has_to_end;
     if (!is_interrupted) signals_.producers_running.erase(client_.id);
     if (life_.has_ended || is_interrupted)
-      emit(probe_, kProgram, history::ClientStopped{.reason = "its program has ended"});
+      emit(probe_, kProgram,
+           history::ClientStopped{.reason = is_interrupted && is_stopped_by_fault
+                                                ? std::string(history::ClientStopped::kAsked)
+                                                : "its program has ended"});
     return !life_.has_ended;
   }
 
@@ -192,7 +194,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
         scope_(env.executor) {
     if (life.files) options.disk = this;
     options.reports_effects = true;
-    if (client.record_time.ns > 0 && std::getenv(kWireOnlyVariable) == nullptr)
+    if (client.record_time.ns > 0 && !shows_only_wire(client))
       options.on_printed = [&env, &client](std::string_view text) {
         note_work(env.probe, client, text);
       };

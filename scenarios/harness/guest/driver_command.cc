@@ -37,6 +37,9 @@ ConfigValues settings_of(const Client& client) {
     settings.try_emplace("transactional.id", client.id);
     settings["enable.auto.commit"] = "false";
   }
+  if (const auto commit = settings.extract("application.commit");
+      commit && commit.mapped() != "auto")
+    settings["enable.auto.commit"] = "false";
   if (const auto assignors = settings.find("partition.assignment.strategy");
       assignors != settings.end())
     assignors->second = assignors_for(client.library, assignors->second);
@@ -89,6 +92,8 @@ std::vector<std::string> driver_arguments(const Scenario& scenario, const Client
   add("abort_every", client.abort_every);
   add("record_ns", client.record_time.ns);
   add("to", client.to);
+  add("commit",
+      client.type == ClientType::kConsumer ? client_text(client, "application.commit") : "auto");
   const ConfigValues settings = settings_of(client);
   if (settings.contains("group.id") && client.assignment.empty()) add("subscribe", "");
   words.emplace_back("--");

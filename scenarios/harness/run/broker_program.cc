@@ -102,6 +102,7 @@ constexpr Rule kRules[] = {
     {"limit_deliveries", &Queueing::limit_deliveries},
     {"take_back_late", &Queueing::take_back_late},
     {"store_verdicts", &Queueing::store_verdicts},
+    {"use_all_deliveries", &Queueing::use_all_deliveries},
     {"isolate_failing_records", &Queueing::isolate_failing_records},
     {"truncate_by_epoch", &Copying::truncate_by_epoch},
     {"tell_last_epoch", &Copying::tell_last_epoch},

@@ -330,7 +330,7 @@ void RunNodes::start_audit() {
     for (int64_t number = 1; number <= std::ssize(machine.other_disks) + 1; ++number) {
       sim::SimDisk& disk = machine.disk_number(number);
       disk.device().lift_limits();
-      if (signals_.is_load_measured) disk.core().enlarge(uint64_t{1} << 40);
+      if (signals_.may_fill_disks) disk.core().enlarge(uint64_t{1} << 40);
     }
   }
   world_.start(audit_node_);

@@ -46,7 +46,7 @@ struct RunSignals {
   std::string set_up_error;                 // why the set-up failed
   std::set<std::string> producers_running;  // ids of those that have not finished yet
   int64_t samples_sent = 0;
-  bool is_load_measured = false;     // see sim::LoadMeter
+  bool may_fill_disks = false;       // the traffic is heavy, or the machines have limits
   std::vector<std::string> writers;  // the clients whose names begin the ids of records
   bool is_audited = false;
   Instant audit_busy_until;      // the run goes on until then, because the audit is making progress

@@ -2,6 +2,7 @@
 #include "scenarios/harness/run/judge.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <deque>
 #include <map>
 #include <string>
@@ -56,6 +57,9 @@ void give_verdict(const Scenario& scenario, check::CheckReport& report) {
     if (result == nullptr || result->checks == 0)
       report.doubts.push_back("properties lists " + name + ", but the run had nothing to judge");
   }
+  // Our tests set this variable. For a user, a wrong sum leaves the run undecided.
+  if (std::getenv("FAULTLINE_ASSERT_SUMS") != nullptr)
+    ASSERT(std::ranges::all_of(report.account, &check::ClientAccount::is_even));
   check::decide(report);
 }
 

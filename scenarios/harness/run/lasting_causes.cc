@@ -32,13 +32,22 @@ bool is_group_of(const Scenario& scenario, const std::string& subject, const aut
   });
 }
 
+bool is_of_share_group(const Scenario& scenario, std::string_view property,
+                       const std::string& subject) {
+  const auto is_worker = [](const Client& each) { return each.type == ClientType::kShareConsumer; };
+  return property == "Sg4" || (property == "Ep1" && is_group_of(scenario, subject, is_worker));
+}
+
 void add_missing_topics(const Scenario& scenario, std::vector<LastingCause>& causes) {
   constexpr int64_t kSegmentMin = 1 << 20;  // KIP-1030
   for (const std::string topic :
        {"offsets.topic", "transaction.state.log", "share.coordinator.state.topic"}) {
     const auto covers = [&scenario, topic](std::string_view property, const std::string& subject) {
-      if (topic.starts_with("share")) return property == "Sg4";
+      if (topic.starts_with("share")) return is_of_share_group(scenario, property, subject);
       if (topic.starts_with("offsets")) return subject.starts_with("group ");
+      const auto client = std::ranges::find(scenario.clients, subject, &Client::id);
+      if (property == "Ep1" && client != scenario.clients.end())
+        return client->type != ClientType::kProducer || client->config.contains("transactional.id");
       return subject.starts_with("transactional.id ") ||
              is_group_of(scenario, subject, [](const Client& each) {
                return each.type == ClientType::kProcessor || each.type == ClientType::kStream;
@@ -129,7 +138,7 @@ LastingCause unelected_leader(const check::CheckReport& report) {
     waiting.insert(stall.partitions.begin(), stall.partitions.end());
     sentence = fmt::format("a last leader with a new disk waits for {}", kCheck);
   }
-  std::set<std::string_view> unexplained = {"L2"};
+  std::set<std::string_view> unexplained = {"L2", "Ep1"};
   for (const check::PropertyResult& result : report.properties)
     for (const check::Finding& each : result.findings)
       if (each.subject.name.empty() && !waiting.contains(each.subject.partition))
@@ -143,9 +152,10 @@ std::vector<LastingCause> lasting_causes(const Scenario& scenario,
                                          const check::CheckReport& report) {
   std::vector<LastingCause> causes;
   add_missing_topics(scenario, causes);
-  causes.push_back(
-      {expiring_session(scenario, "group.share"),
-       [](std::string_view property, const std::string&) { return property == "Sg4"; }});
+  causes.push_back({expiring_session(scenario, "group.share"),
+                    [&scenario](std::string_view property, const std::string& subject) {
+                      return is_of_share_group(scenario, property, subject);
+                    }});
   causes.push_back({expiring_session(scenario, "group.consumer"),
                     [&scenario](std::string_view, const std::string& subject) {
                       return is_group_of(scenario, subject, [](const Client& each) {
@@ -173,7 +183,11 @@ void permit(check::PropertyResult& result, const LastingCause& cause, std::strin
     return covers(each.first);
   });
   std::erase_if(result.findings, [&](const check::Finding& each) {
-    return each.kind == check::Finding::Kind::kViolation && covers(each.subject.name);
+    // The subject of Ep1 is an episode, and its finding begins with the party that still waits.
+    return each.kind == check::Finding::Kind::kViolation &&
+           covers(result.property.id == "Ep1"
+                      ? each.observed.substr(0, each.observed.find(" waits for "))
+                      : each.subject.name);
   });
   const bool is_left = std::ranges::count(result.findings, check::Finding::Kind::kViolation,
                                           &check::Finding::kind) > 0;
@@ -196,7 +210,8 @@ bool waits_after_new_disk(const Scenario& scenario) {
 }
 
 void permit_lasting_causes(const Scenario& scenario, check::CheckReport& report) {
-  constexpr std::string_view kOfProgress[] = {"L1", "L2", "L3", "L4", "Gp5", "Gp7", "T7", "Sg4"};
+  constexpr std::string_view kOfProgress[] = {"L1",  "L2", "L3",  "L4", "Gp5",
+                                              "Gp7", "T7", "Sg4", "Ep1"};
   const auto is_vote = [](const check::Finding& each) {
     return each.rule == "no-vote-after-disk-loss";
   };

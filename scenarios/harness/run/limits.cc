@@ -27,25 +27,10 @@ class LimitChecks {
                 std::nullopt);
     judge_waits(check::Activity::kReads, expect_.read_lag_max, "lag-within-limit",
                 report_.lag_max_ns);
-    int64_t refused_ns = INT64_MAX;
-    for (const check::Stall& stall : report_.stalls)
-      refused_ns = std::min(refused_ns, stall.refused_ns);
-    judge_count(harm_.refused, expect_.refused_max, "refused or in doubt",
-                about("producers", "refusals-within-limit", refused_ns));
-    uint64_t copied = 0;  // these are both doubled and processed twice
-    uint64_t waiting = 0;
-    for (const check::ClientAccount& client : report_.account) {
-      copied += client.sum_of(&check::Intake::copied);
-      waiting += client.sum_of(&check::Intake::waiting);
-    }
-    judge_count(std::max(harm_.doubled, copied) + harm_.processed_twice - copied,
-                expect_.duplicates_max, "duplicated",
-                about("producers", "duplicates-within-limit"));
-    judge_count(harm_.dropped, expect_.dropped_max, "dropped",
-                about("inputs", "drops-within-limit"));
-    judge_count(waiting, expect_.waiting_max, "still waiting",
+    for (const check::HarmKind& kind : check::kHarmKinds)
+      if (&check::first_with_limit_of(kind) == &kind) judge_harm(kind);
+    judge_count(sum_of(&check::Intake::waiting), expect_.waiting_max, "record", "still waiting",
                 about("inputs", "waiting-within-limit"));
-    if (expect_.permitted_loss == PermittedLoss::kNone) judge_losses();
     if (expect_.catch_up_max) judge_catch_ups(*expect_.catch_up_max);
     if (report_.failover) judge_failover(*report_.failover);
     note_unmeasured();
@@ -55,6 +40,35 @@ class LimitChecks {
   }
 
  private:
+  using Harm = check::Harm;
+
+  uint64_t sum_of(uint64_t check::Intake::* count) const {
+    uint64_t sum = 0;
+    for (const check::ClientAccount& client : report_.account) sum += client.sum_of(count);
+    return sum;
+  }
+  int64_t limit_of(uint64_t Harm::* count) const {
+    const bool is_none = count == &Harm::lost && expect_.permitted_loss == PermittedLoss::kNone;
+    return is_none ? 0 : expect_.harm_max[count];
+  }
+
+  void judge_harm(const check::HarmKind& kind) {
+    uint64_t count = 0;
+    for (const check::HarmKind& each : check::kHarmKinds)
+      if (each.limit.key == kind.limit.key) count += harm_.*each.count;
+    // Equal results are both doubled and processed twice.
+    if (kind.count == &Harm::doubled)
+      count -= std::min(harm_.doubled, sum_of(&check::Intake::copied));
+    int64_t at_ns =
+        report_.failover && kind.limit.subject == "consumers" ? report_.failover->at_ns : INT64_MAX;
+    for (const check::Stall& stall : report_.stalls)
+      if (kind.count == &Harm::refused) at_ns = std::min(at_ns, stall.refused_ns);
+    check::Finding finding = about(std::string(kind.limit.subject), "losses-within-limit", at_ns);
+    finding.rule = kind.limit.rule;
+    if (kind.count == &Harm::lost && !take_first_loss(finding)) return;
+    judge_count(count, limit_of(kind.count), kind.noun, kind.limit.outcome, std::move(finding));
+  }
+
   check::Finding about(std::string name, check::RuleId rule, int64_t at_ns = INT64_MAX) const {
     if (at_ns == INT64_MAX) at_ns = scenario_.time.ns;
     return {.subject = {.name = std::move(name)},
@@ -92,11 +106,12 @@ class LimitChecks {
       exceed(about("clients", rule), text(true, *age_ns));
   }
 
-  void judge_count(uint64_t count, int64_t limit, std::string_view what, check::Finding finding) {
+  void judge_count(uint64_t count, int64_t limit, std::string_view noun, std::string_view what,
+                   check::Finding finding) {
     if (limit < 0) return;
     ++result_.checks;
     if (std::cmp_greater(count, limit))
-      exceed(std::move(finding), fmt::format("{} record{} {}, and your limit is {}", count,
+      exceed(std::move(finding), fmt::format("{} {}{} {}, and your limit is {}", count, noun,
                                              count == 1 ? " was" : "s were", what, limit));
   }
 
@@ -133,11 +148,8 @@ class LimitChecks {
                "recovery-point-within-limit");
     judge_time(expect_.recovery_time_max, failover.recovery_time_ns(), "time",
                "recovery-time-within-limit");
-    judge_count(static_cast<uint64_t>(failover.sum_of(&Mover::read_twice)), expect_.read_twice_max,
-                "read twice", about("the failover", "read-twice-within-limit", failover.at_ns));
-    judge_count(static_cast<uint64_t>(failover.sum_of(&Mover::skipped)), expect_.skipped_max,
-                "skipped", about("the failover", "skipped-within-limit", failover.at_ns));
-    const bool counts_reads = expect_.read_twice_max >= 0 || expect_.skipped_max >= 0;
+    const bool counts_reads =
+        limit_of(&Harm::finished_again) >= 0 || limit_of(&Harm::never_processed) >= 0;
     for (const Mover& each : failover.movers)
       if (!each.has_recovered && (expect_.recovery_time_max || (each.is_reader && counts_reads)))
         report_.doubts.push_back(
@@ -156,21 +168,26 @@ class LimitChecks {
         report_.doubts.emplace_back("a scale model cannot test a limit below a second");
   }
 
-  // The finding gets the evidence of the first loss, so that `why` can explain it.
-  void judge_losses() {
-    check::Finding finding = about("producers", "losses-within-limit");
-    if (const check::PropertyResult* const losses = report_.property("H2")) {
-      if (losses->violations > 0) return;  // the loss was not a permitted one
-      const auto first = std::ranges::find(losses->findings, check::Finding::Kind::kPermittedLoss,
-                                           &check::Finding::kind);
-      if (first != losses->findings.end())
-        finding = {.subject = first->subject,
-                   .since_ns = first->since_ns,
-                   .detected_ns = first->detected_ns,
-                   .rule = finding.rule,
-                   .events = first->events};
-    }
-    judge_count(harm_.lost, 0, "lost", std::move(finding));
+  // Gives the finding the evidence of the first loss, so that `why` can explain it. Returns false
+  // if that loss has broken a guarantee.
+  bool take_first_loss(check::Finding& finding) const {
+    const check::PropertyResult* const losses = report_.property("H2");
+    if (losses == nullptr) return true;
+    const auto first = std::ranges::find(losses->findings, check::Finding::Kind::kPermittedLoss,
+                                         &check::Finding::kind);
+    if (first != losses->findings.end())
+      finding = {.subject = first->subject,
+                 .since_ns = first->since_ns,
+                 .detected_ns = first->detected_ns,
+                 .rule = finding.rule,
+                 .events = first->events};
+    return losses->violations == 0;
+  }
+
+  // A stream reports the inputs that it drops.
+  bool is_stream(const check::ClientAccount& client) const {
+    const auto found = std::ranges::find(scenario_.clients, client.name, &Client::id);
+    return found != scenario_.clients.end() && found->type == ClientType::kStream;
   }
 
   void note_unmeasured() {
@@ -178,16 +195,22 @@ class LimitChecks {
       if (applies)
         report_.doubts.push_back(fmt::format("expect.{} could not be measured: {}", key, why));
     };
-    constexpr std::string_view kUnread = "some records could not be read back";
-    doubt(harm_.not_read_back > 0 && expect_.permitted_loss == PermittedLoss::kNone,
-          "permitted_loss", kUnread);
-    doubt(harm_.not_read_back > 0 && expect_.duplicates_max >= 0, "duplicates_max", kUnread);
-    doubt(harm_.not_read_back > 0 && expect_.dropped_max >= 0, "dropped_max", kUnread);
+    const auto doubt_count = [&](bool applies, uint64_t Harm::* count, std::string_view why) {
+      const bool is_implied = expect_.harm_max[count] < 0;
+      doubt(applies && limit_of(count) >= 0,
+            is_implied ? "permitted_loss" : check::kind_of(count).limit.key, why);
+    };
+    for (const auto count : {&Harm::lost, &Harm::doubled, &Harm::dropped})
+      doubt_count(harm_.not_read_back > 0, count, "some records could not be read back");
+    doubt_count(std::ranges::none_of(report_.account,
+                                     [](const auto& each) { return each.balance.owed > 0; }),
+                &Harm::never_processed, "no consumer was owed a record");
     std::vector<const check::Intake*> intakes;
     for (const check::ClientAccount& client : report_.account)
       for (const check::Intake& intake : client.intakes) intakes.push_back(&intake);
-    doubt(expect_.dropped_max >= 0 && std::ranges::none_of(intakes, &check::Intake::is_followed),
-          "dropped_max", "no result has the id or the value of an input");
+    doubt_count(
+        scenario_.streams.empty() && std::ranges::none_of(intakes, &check::Intake::is_followed),
+        &Harm::dropped, "no result has the id or the value of an input");
     doubt(expect_.waiting_max >= 0 && intakes.empty(), "waiting_max",
           "no processor or program has read an input");
     for (const check::ClientAccount& client : report_.account) {
@@ -198,7 +221,18 @@ class LimitChecks {
                       check::length_text(client.unseen_ns));
       doubt(expect_.write_silence_max && client.unseen_ns > expect_.write_silence_max->ns,
             "write_silence_max", unseen);
-      doubt(expect_.refused_max >= 0 && client.unseen_ns > 0 && is_own, "refused_max", unseen);
+      doubt_count(client.unseen_ns > 0 && is_own, &Harm::refused, unseen);
+      doubt_count(is_program && client.sent > 0, &Harm::unsent,
+                  fmt::format("the wire does not show which records were due in {}", client.name));
+      doubt_count(client.balance.unfinished[check::Balance::kUnknown] > 0, &Harm::never_processed,
+                  fmt::format("the wire does not show whether {} wanted or processed {} records",
+                              client.name, client.balance.unfinished[check::Balance::kUnknown]));
+      doubt_count(
+          is_own && !report_.failover && client.balance.several == 0 &&
+              std::cmp_greater(client.read_again, limit_of(&Harm::finished_again)),
+          &Harm::finished_again,
+          fmt::format("the program {} fetched records again that it may have processed before",
+                      client.name));
       doubt(expect_.read_silence_max && client.unsure_reads_ns > expect_.read_silence_max->ns,
             "read_silence_max",
             fmt::format("it is unknown whether {} still wanted records", client.name));
@@ -209,8 +243,8 @@ class LimitChecks {
         const std::string why =
             fmt::format("no result of {} has the id or the value of an input from {}", client.name,
                         intake.topic);
-        doubt(expect_.duplicates_max >= 0, "duplicates_max", why);
-        doubt(expect_.dropped_max >= 0, "dropped_max", why);
+        doubt_count(true, &Harm::doubled, why);
+        doubt_count(!is_stream(client), &Harm::dropped, why);
       }
     }
   }

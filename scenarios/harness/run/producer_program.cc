@@ -108,7 +108,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       CO_TRY(co_await time_.sleep_until(std::min(due, time_.stop())));
       if (time_.is_over()) break;
       if (transactions_ && open_records_ == 0) transactions_->begin();
-      if (const Duration late = lateness(due); late > Duration{} && signals_.is_load_measured)
+      if (const Duration late = lateness(due); late > Duration{})
         emit(env_.probe, kNumber, history::SendDelayed{late.to_ms()});
       const Instant asked = env_.clock.now();
       const Result<void> sent = co_await producer_.send(make_record(number), 0);
@@ -117,7 +117,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       has_failed_ |= !sent;
       if (!transactions_ || ++open_records_ < client_.transaction_size) continue;
       CO_TRY(co_await commit());
-      was_blocked_ |= signals_.is_load_measured;
+      was_blocked_ = true;
     }
     note_unsent(std::min(lateness(due), time_.stop() - due));
     CO_TRY(co_await commit());

@@ -5,20 +5,16 @@
 #include <optional>
 #include <set>
 
-#include "broker/base/notation_codec.h"
 #include "broker/client/admin.h"
 #include "broker/client/consumer.h"
 #include "broker/history/applications.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "scenarios/harness/run/client_programs.h"
-#include "scenarios/harness/run/record_processed.h"
 #include "scenarios/harness/run/run_security.h"
 #include "scenarios/harness/run/topic_operations.h"
 #include "scenarios/harness/run/window_counts.h"
 #include "scenarios/harness/run/working_time.h"
 #include "scenarios/harness/schema/config.h"
-
-template struct faultline::Codec<faultline::scenarios::RecordProcessed>;
 
 namespace faultline::scenarios {
 namespace {
@@ -108,7 +104,8 @@ class ConsumerProgram final : public sim::Program {
     time_.note_work(kNumber, *records, record_time_);
     for (const client::ConsumedRecord& record : *records) {
       if (record_time_ > Duration{}) CO_TRY(co_await env_.sleep(record_time_));
-      emit(env_.probe, kNumber, RecordProcessed{record.topic, record.partition, record.offset});
+      emit(env_.probe, kNumber,
+           history::RecordProcessed{record.topic, record.partition, record.offset});
     }
     if (commit_ == "after") {
       CO_TRY_ASSIGN(const bool is_done, co_await consumer_.try_commit(consumer_.consumed()));

@@ -435,7 +435,7 @@ class Run {
     const EventId cause = kernel.cause();
     for (const history::ResourceUsed& use : meter.measure()) site.note(use);
     kernel.set_cause(cause);
-    site.signals.is_load_measured = meter.is_on();
+    site.signals.may_fill_disks = meter.is_on();
     pace_.call_at(kernel.now() + Duration{history::ResourceUsed::kIntervalNs},
                   [this, &site] { measure_load(site); });
   }

@@ -22,10 +22,20 @@ namespace faultline::scenarios {
 
 namespace {
 
+check::Finish finish_of(const Client& client) {
+  using check::Finish;
+  if (client.type == ClientType::kShareConsumer) return Finish::kReport;
+  if (client.type == ClientType::kProcessor || shows_only_wire(client)) return Finish::kCommit;
+  if (!client.is_program() && client_text(client, "application.commit") != "auto")
+    return Finish::kReport;
+  return client.record_time.ns > 0 ? Finish::kWork : Finish::kFetch;
+}
+
 check::ClientSetup setup_of(const Client& client) {
   check::ClientSetup setup{.name = client.id,
                            .is_program = client.is_program(),
                            .is_processor = client.type == ClientType::kProcessor,
+                           .has_stop = client.stop.has_value(),
                            .is_service = client.is_service,
                            .stands_for = client.stands_for};
   if (client.type == ClientType::kApplication || client.type == ClientType::kScript) return setup;
@@ -34,15 +44,17 @@ check::ClientSetup setup_of(const Client& client) {
   setup.request_timeout_ns = ns("request.timeout.ms");
   setup.backoff_ns = std::max(ns("reconnect.backoff.max.ms"), ns("reconnect.backoff.ms"));
   setup.metadata_age_ns = ns("metadata.max.age.ms");
-  setup.record_ns = client.record_time.ns;
+  if (!shows_only_wire(client)) setup.record_ns = client.record_time.ns;
   if (client.type == ClientType::kProducer) {
     setup.linger_ns = ns("linger.ms");
     if (!client.topics.empty() && !setup.is_program) setup.writes = client.topics.front();
+    if (!setup.is_program) setup.gap_ns = client.rate.per.ns / client.rate.count;
     // A gap of 16 times the mean has a probability of 1 in 9 million.
     if (client.arrivals == Arrivals::kRandom)
       setup.first_send_ns = 16 * (client.rate.per.ns / client.rate.count);
     return setup;
   }
+  setup.finish = finish_of(client);
   setup.group = client_text(client, "group.id");
   if (client.assignment.empty()) setup.topics = client.topics;
   if (client.type == ClientType::kShareConsumer) return setup;

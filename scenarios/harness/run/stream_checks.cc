@@ -59,7 +59,7 @@ StreamChecks::StreamChecks(const Scenario& scenario)
       has_streams_(std::ranges::count(scenario.clients, ClientType::kStream, &Client::type) > 0) {
   const std::map<std::string, NodeId> nodes = number_nodes(scenario);
   for (const Client& client : scenario.clients)
-    if (client.type == ClientType::kStream) nodes_.insert(nodes.at(client.id).value);
+    if (client.type == ClientType::kStream) nodes_[nodes.at(client.id).value] = client.id;
   for (const Stream& stream : scenario.streams)
     mixed_.insert({stream.topology.rejects_to, stream.topology.late_to});
 }
@@ -80,6 +80,9 @@ void StreamChecks::on_event(const sim::EventView& event) {
   if (kind == history::PositionReset::kType.id && nodes_.contains(event.header.node))
     with_payload<history::PositionReset>(event.contents(),
                                          [&](const auto& reset) { on_skip(reset); });
+  if (kind == history::StreamDiscarded::kType.id)
+    with_payload<history::StreamDiscarded>(
+        event.contents(), [&](const auto& discarded) { on(event.header.node, discarded); });
   if (kind == history::StreamsAsked::kType.id) are_asked_ = true;
   if (kind == history::SendInvoked::kType.id && !nodes_.contains(event.header.node))
     with_payload<history::SendInvoked>(event.contents(),
@@ -102,6 +105,16 @@ void StreamChecks::on(const history::StreamRecordSeen& seen) {
   log.offsets.push_back(seen.offset);
   log.seen_ns.push_back(now_ns_);
   log.records.push_back({.key = seen.key, .value = seen.value, .time_ms = seen.timestamp_ms});
+}
+
+// Only the first flaw is kept, because each may quote another value.
+void StreamChecks::on(int32_t node, const history::StreamDiscarded& discarded) {
+  auto& [reason, count] = discarded_[{nodes_.at(node), discarded.flaw.empty()}];
+  count += static_cast<uint64_t>(discarded.records);
+  if (!reason.empty()) return;
+  reason = discarded.flaw.empty() ? "they came too late for their window"
+                                  : "the stream rejected them: " + discarded.flaw;
+  if (!discarded.kept_in.empty()) reason += "; they are in " + discarded.kept_in;
 }
 
 void StreamChecks::on(const history::PositionReset& reset) {
@@ -288,6 +301,9 @@ void StreamChecks::judge_states(const Stream& stream, check::PropertyResult& sta
 }
 
 void StreamChecks::add_to(check::CheckReport& report) const {
+  for (check::ClientAccount& client : report.account)
+    for (const auto& [key, discarded] : discarded_)
+      if (key.first == client.name) client.discarded.insert(discarded);
   if (!has_streams_ || !are_asked_) return;
   check::PropertyResult answer{.property = check::property("St1")};
   check::PropertyResult once{.property = check::property("St2")};
@@ -306,7 +322,7 @@ void StreamChecks::add_to(check::CheckReport& report) const {
     const std::string& name = *expected.streams.begin();
     const auto client = std::ranges::find(report.account, name, &check::ClientAccount::group);
     if (client != report.account.end()) client->processed_twice += expected.repeated;
-    if (!expected.is_known && scenario_.expect.duplicates_max >= 0)
+    if (!expected.is_known && scenario_.expect.harm_max[&check::Harm::doubled] >= 0)
       report.doubts.push_back(
           fmt::format("expect.duplicates_max could not be measured: the logs do not determine the "
                       "results of stream {}",

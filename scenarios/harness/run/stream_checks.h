@@ -61,6 +61,7 @@ class StreamChecks final : public sim::EventObserver {
 
   void on(const history::StreamRecordSeen& seen);
   void on(const history::PositionReset& reset);
+  void on(int32_t node, const history::StreamDiscarded& discarded);
   void on_skip(const history::PositionReset& reset);
   void on_commit(uint64_t id, const history::CommitSent& sent);
   void on(const history::CommitAnswered& answered);
@@ -76,7 +77,9 @@ class StreamChecks final : public sim::EventObserver {
 
   const Scenario& scenario_;
   const bool has_streams_;
-  std::set<int32_t> nodes_;      // that run streams
+  std::map<int32_t, std::string> nodes_;  // the names of those that run streams
+  // A reason and a count, by client and by whether the records were late.
+  std::map<std::pair<std::string, bool>, std::pair<std::string, uint64_t>> discarded_;
   std::set<std::string> mixed_;  // topics that also contain records other than results
   std::map<TopicPartition, Log> logs_;
   std::map<TopicPartition, Offset> starts_;          // of logs that have lost their head

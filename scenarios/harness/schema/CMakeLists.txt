@@ -11,7 +11,7 @@ faultline_library(
        short_forms.cc sites.cc site_links.cc workers.cc size.cc scale.cc batches.cc
   HDRS library_clients.h config.h description.h encoding.h json_tree.h outages.h outline.h override.h parse.h plan_file.h profile_file.h reader.h report.h resolve.h rights.h role.h rule_sets.h software.h suggest.h
        values.h visitor.h writer.h cluster.h fault.h scenario.h security.h short_forms.h sites.h workers.h size.h scale.h batches.h latency_table.h
-  DEPS faultline_libraries faultline_base faultline_access faultline_client faultline_config_defs faultline_fault_kinds faultline_java_properties faultline_profiles faultline_properties faultline_streams_core faultline_units faultline_wire faultline_yaml
+  DEPS faultline_libraries faultline_base faultline_access faultline_client faultline_config_defs faultline_fault_kinds faultline_harm_kinds faultline_java_properties faultline_profiles faultline_properties faultline_streams_core faultline_units faultline_wire faultline_yaml
   PRIVATE_LIBS nlohmann_json::nlohmann_json)
 
 # The profiles are compiled in, so that a scenario can name one without a file next to it.

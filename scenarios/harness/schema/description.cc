@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <vector>
 
 #include <fmt/format.h>
@@ -114,6 +115,7 @@ constexpr Word kRules[] = {
     {"limit_deliveries", "A queue gives up a record that was delivered too often (B112)."},
     {"take_back_late", "A worker that is too slow loses its records (B113)."},
     {"store_verdicts", "A worker's verdict counts only when it is stored (B114)."},
+    {"use_all_deliveries", "A share group gives up a record only after its last delivery."},
     {"isolate_failing_records",
      "Records of a queue that keep coming back are delivered in smaller portions (KAFKA-17541)."},
     {"truncate_by_epoch",
@@ -249,6 +251,23 @@ void describe_topic(Visitor& v, Topic& topic) {
             count, {1, kCopiesMax});
 }
 
+void describe_harm_limits(Visitor& v, check::HarmLimits& limits) {
+  static const std::map<std::string_view, std::string> kDocs = [] {
+    std::map<std::string_view, std::string> docs;
+    for (const check::HarmKind& kind : check::kHarmKinds) {
+      std::string& doc = docs[kind.limit.key];
+      doc += fmt::format("{} {} ({})", doc.empty() ? "Limits the" : " and the",
+                         kind.text("").substr(1), kind.label);
+    }
+    for (auto& [key, doc] : docs) doc += "; -1: any number.";
+    return docs;
+  }();
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (&check::first_with_limit_of(kind) == &kind)
+      v.integer({.name = kind.limit.key, .doc = kDocs.at(kind.limit.key)}, limits[kind.count],
+                {-1, INT32_MAX});
+}
+
 void describe_expectation(Visitor& v, Expectation& expect) {
   v.choice({.name = "verdict", .doc = "Verdict that each run must have."}, expect.verdict,
            kVerdicts);
@@ -276,21 +295,11 @@ void describe_expectation(Visitor& v, Expectation& expect) {
                  .doc = "The longest time in which a group or consumer gets no new record of a "
                         "partition that has one."},
                 expect.read_silence_max, "any", kLimit);
-  v.integer({.name = "refused_max",
-             .doc = "How many records may be refused or in doubt; -1: any number."},
-            expect.refused_max, {-1, INT32_MAX});
   v.duration_or({.name = "read_lag_max",
                  .doc = "The longest time from the ack of a record, or from the start of its "
                         "reader, until it is read."},
                 expect.read_lag_max, "any", kLimit);
-  v.integer(
-      {.name = "duplicates_max",
-       .doc = "How many records may be doubled in the log or processed twice; -1: any number."},
-      expect.duplicates_max, {-1, INT32_MAX});
-  v.integer(
-      {.name = "dropped_max",
-       .doc = "How many inputs a processor or program may pass without a result; -1: any number."},
-      expect.dropped_max, {-1, INT32_MAX});
+  describe_harm_limits(v, expect.harm_max);
   v.integer(
       {.name = "waiting_max",
        .doc =
@@ -309,13 +318,6 @@ void describe_failover_limits(Visitor& v, Expectation& expect) {
   v.duration_or({.name = "recovery_time_max",
                  .doc = "The longest time in which a moved client gets no ack, or no new record."},
                 expect.recovery_time_max, "any", kTime);
-  v.integer(
-      {.name = "read_twice_max",
-       .doc = "How many records moved groups may read again at the new site; -1: any number."},
-      expect.read_twice_max, {-1, INT32_MAX});
-  v.integer({.name = "skipped_max",
-             .doc = "How many records of the new site moved groups may skip; -1: any number."},
-            expect.skipped_max, {-1, INT32_MAX});
 }
 
 void describe_run(Visitor& v, Scenario& scenario) {

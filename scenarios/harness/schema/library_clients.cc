@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <deque>
 
 #include <fmt/format.h>
@@ -40,7 +41,8 @@ std::string why_refused(const Client& client, std::string_view key) {
   const auto has = [&](std::initializer_list<std::string_view> parts) {
     return std::ranges::any_of(parts, [&](std::string_view part) { return key.contains(part); });
   };
-  if (key.starts_with("application.")) return "only the built-in client has this setting";
+  if (key.starts_with("application.") && key != "application.commit")
+    return "only the built-in client has this setting";
   if (has({"bootstrap.servers", "broker.list", "security.", "sasl.", "ssl.", "proxy"}))
     return "drivers connect to the brokers of the scenario, with PLAINTEXT";
   if (key != "partitioner.class" && has({".class", "plugin", "provider", "reporter", "serializer",
@@ -74,6 +76,10 @@ std::span<const metadata::ConfigDef> config_defs_of(const Client& client) {
   if (client.library == ClientLibrary::kBuiltIn || type == kTypes.size())
     return client_config_defs(client.type);
   return kDefs[(static_cast<size_t>(client.library) - 1) * kTypes.size() + type].defs;
+}
+
+bool shows_only_wire(const Client& client) {
+  return client.is_program() && std::getenv("FAULTLINE_WIRE_ONLY") != nullptr;
 }
 
 std::string config_key(const Client& client, std::string_view meaning) {

@@ -29,4 +29,7 @@ std::string name_in_library(const Client& client, std::string_view key);
 // Brings the settings into that form, and reports what no driver can play. Used by resolve().
 void resolve_library(Client& client, const std::string& path, const Places& places, Report& report);
 
+// Returns whether a test hides what the driver prints, so that the run sees it as a user's program.
+bool shows_only_wire(const Client& client);
+
 }  // namespace faultline::scenarios

@@ -520,7 +520,7 @@ void Resolver::expectation() {
   };
   check_limit("expect.write_silence_max", expect.write_silence_max.has_value(),
               {ClientType::kConsumer, ClientType::kShareConsumer});
-  check_limit("expect.refused_max", expect.refused_max >= 0,
+  check_limit("expect.refused_max", expect.harm_max[&check::Harm::refused] >= 0,
               {ClientType::kConsumer, ClientType::kShareConsumer});
   check_limit("expect.read_silence_max", expect.read_silence_max.has_value(),
               {ClientType::kProducer, ClientType::kScript});

@@ -14,6 +14,7 @@
 #include "broker/base/prng.h"
 #include "broker/base/time.h"
 #include "broker/streams/core/topology.h"
+#include "model/harm/harm.h"
 #include "scenarios/harness/schema/cluster.h"
 #include "scenarios/harness/schema/fault.h"
 #include "scenarios/harness/schema/security.h"
@@ -297,16 +298,12 @@ struct Expectation {
   int64_t exit = kAnyExit;          // required exit code of applications without one of their own
   std::optional<Duration> write_silence_max{};
   std::optional<Duration> read_silence_max{};
-  int64_t refused_max = -1;  // -1: no limit
   std::optional<Duration> read_lag_max{};
-  int64_t duplicates_max = -1;
-  int64_t dropped_max = -1;
-  int64_t waiting_max = -1;
+  check::HarmLimits harm_max{};
+  int64_t waiting_max = -1;  // -1: no limit
   std::optional<Duration> catch_up_max{};
   std::optional<Duration> recovery_point_max{};
   std::optional<Duration> recovery_time_max{};
-  int64_t read_twice_max = -1;
-  int64_t skipped_max = -1;
 
   // Returns only what the checkers judge, without what is expected of their verdict.
   Expectation limits() const {
@@ -315,16 +312,12 @@ struct Expectation {
             .exit = exit,
             .write_silence_max = write_silence_max,
             .read_silence_max = read_silence_max,
-            .refused_max = refused_max,
             .read_lag_max = read_lag_max,
-            .duplicates_max = duplicates_max,
-            .dropped_max = dropped_max,
+            .harm_max = harm_max,
             .waiting_max = waiting_max,
             .catch_up_max = catch_up_max,
             .recovery_point_max = recovery_point_max,
-            .recovery_time_max = recovery_time_max,
-            .read_twice_max = read_twice_max,
-            .skipped_max = skipped_max};
+            .recovery_time_max = recovery_time_max};
   }
 };
 

@@ -116,9 +116,7 @@ class SiteNames {
     const Expectation& expect = scenario_.expect;
     for (const auto& [key, is_set] :
          {std::pair("expect.recovery_point_max", expect.recovery_point_max.has_value()),
-          {"expect.recovery_time_max", expect.recovery_time_max.has_value()},
-          {"expect.read_twice_max", expect.read_twice_max >= 0},
-          {"expect.skipped_max", expect.skipped_max >= 0}})
+          {"expect.recovery_time_max", expect.recovery_time_max.has_value()}})
       if (is_set && target.empty() && !report_.has_errors())
         error(key, "this limit needs the operation fail-over");
   }

@@ -155,7 +155,7 @@ class Splitter {
     const bool keeps_name =
         setting("replication.policy.class").ends_with(".IdentityReplicationPolicy");
     const std::string prefix =
-        keeps_name ? "" : alias_of(whole_, mirror, from) + setting("replication.policy.separator");
+        keeps_name ? "" : setting("source.cluster.alias") + setting("replication.policy.separator");
     Topic* const copy = add_counterpart(
         from, topic, copies_[from].try_emplace(topic.name, prefix + topic.name).first->second);
     if (copy == nullptr) return;

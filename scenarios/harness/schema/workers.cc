@@ -125,11 +125,6 @@ void check_mirror(const Scenario& scenario, Client& mirror, const std::string& p
         place, path,
         fmt::format("it copies nothing without {0}->{1}.enabled=true or {1}->{0}.enabled=true",
                     aliases[0], aliases[1]));
-  const std::string policy = mirror_setting(scenario, mirror, 0, "replication.policy.class");
-  if (!scenario.sites.empty() && scenario.copies.empty() &&
-      !policy.starts_with("org.apache.kafka."))
-    report.error(place, path, "the names of the copies are unknown with " + policy,
-                 "list them in `copies`");
 }
 
 // MirrorMaker prefers the setting of a flow to the general one, which would hide an override.
@@ -241,6 +236,7 @@ std::string mirror_setting(const Scenario& scenario, const Client& mirror, size_
                              [](char c) { return static_cast<char>(c | ' '); });
     return value;
   }
+  if (name == "source.cluster.alias") return alias_of(scenario, mirror, from);
   for (const auto& [known, value] : kMirrorDefaults)
     if (known == name) return std::string(value);
   return {};

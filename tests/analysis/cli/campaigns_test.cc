@@ -50,11 +50,11 @@ INSTANTIATE_TEST_SUITE_P(
                     "playground", "swarm", "swarm-in-budget", "swarm-everything", "failover-storm",
                     "exactly-once", "zombies", "order-pipeline", "certificate-expired",
                     "password-rotation", "acl-removed", "reconnect-storm", "work-queue",
-                    "poison-records", "queue-storm", "vanishing-clients", "unusual-settings",
-                    "idle-clients", "one-stays-down", "busy-administrator", "restless-groups",
-                    "disk-storm", "controller-storm", "late-requests", "streams/errors-from-logs",
-                    "streams/alerts", "streams/clicks-per-page", "streams/recommendations",
-                    "streams/active-customers", "streams/work-queue"),
+                    "poison-records", "queue-storm", "queue-flood", "vanishing-clients",
+                    "unusual-settings", "idle-clients", "one-stays-down", "busy-administrator",
+                    "restless-groups", "disk-storm", "controller-storm", "late-requests",
+                    "streams/errors-from-logs", "streams/alerts", "streams/clicks-per-page",
+                    "streams/recommendations", "streams/active-customers", "streams/work-queue"),
     [](const testing::TestParamInfo<const char*>& info) {
       std::string name = info.param;
       std::replace(name.begin(), name.end(), '-', '_');

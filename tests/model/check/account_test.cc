@@ -58,15 +58,18 @@ TEST(Account, a_quiet_run_is_told_in_full) {
   for (int64_t id = 1; id <= 4; ++id) story.write(id, id - 1);
   story.read(4, 0, {1, 2, 3, 4});
   const Account account = story.end().account;
-  EXPECT_EQ(account_json(account),
-            R"({"p1":{"type":"producer","sent":4,"acked":4,"refused":{},"in_doubt":0,"lost":0,)"
-            R"("doubled":0,"out_of_order":0,"latency_ms":{"p50":3.000,"p99":3.000,"max":3.000},)"
-            R"("longest_silence_ms":3,"longest_silence_at_ms":3,)"
-            R"("partition_silences":{"orders-0":{"ms":3,"at_ms":3}}},)"
-            R"("c1":{"type":"consumer","read":4,"skipped":0,"read_again":0,"lag_max":4,)"
-            R"("longest_silence_ms":0,"longest_silence_at_ms":0,"partition_silences":{}},)"
-            R"("c2":{"type":"consumer","read":0,"skipped":0,"read_again":0,"lag_max":0,)"
-            R"("longest_silence_ms":0,"longest_silence_at_ms":0,"partition_silences":{}}})");
+  EXPECT_EQ(
+      account_json(account),
+      R"({"p1":{"type":"producer","due":4,"unsent":0,"sent":4,"acked":4,"refused":{},"in_doubt":0,"lost":0,)"
+      R"("doubled":0,"out_of_order":0,"latency_ms":{"p50":3.000,"p99":3.000,"max":3.000},)"
+      R"("longest_silence_ms":3,"longest_silence_at_ms":3,)"
+      R"("partition_silences":{"orders-0":{"ms":3,"at_ms":3}}},)"
+      R"("c1":{"type":"consumer","read":4,"skipped":0,"read_again":0,"lag_max":4,)"
+      R"("balance":{"owed":4,"once":4,"several":0,"unfinished":{},"greatest_age_ms":0},)"
+      R"("longest_silence_ms":0,"longest_silence_at_ms":0,"partition_silences":{}},)"
+      R"("c2":{"type":"consumer","read":0,"skipped":0,"read_again":0,"lag_max":0,)"
+      R"("balance":{"owed":0,"once":0,"several":0,"unfinished":{},"greatest_age_ms":0},)"
+      R"("longest_silence_ms":0,"longest_silence_at_ms":0,"partition_silences":{}}})");
 }
 
 // Records 2 and 3 repeat record 1, but only 3 has arrived.
@@ -107,6 +110,22 @@ TEST(Account, each_record_is_acked_refused_or_in_doubt) {
   EXPECT_EQ(p1.refused, (std::map<std::string, uint64_t>{{"MESSAGE_TOO_LARGE", 2}}));
   EXPECT_EQ(p1.in_doubt, 2u);
   EXPECT_EQ(p1.lost, 0u);
+}
+
+TEST(Account, a_sum_that_does_not_hold_leaves_the_run_undecided) {
+  Story story(with_clients());
+  story.open();
+  story.write(1, 0);
+  story.read(1, 0, {1});
+  const CheckReport right = story.end();
+  ASSERT_EQ(right.verdict, Verdict::kHeld);
+  for (const size_t client : {0, 1}) {
+    CheckReport wrong = right;
+    ++(client == 0 ? wrong.account[0].sent : wrong.account[1].balance.owed);
+    decide(wrong);
+    EXPECT_EQ(wrong.verdict, Verdict::kUnknown);
+    EXPECT_TRUE(wrong.why_unknown.contains("do not add up")) << wrong.why_unknown;
+  }
 }
 
 TEST(Account, a_loss_is_told_whether_it_was_permitted_or_not) {
@@ -244,8 +263,8 @@ TEST(Account, records_from_before_a_consumer_came_are_none_of_its_own) {
   story.tell(kSecondConsumer, history::PositionReset{"orders", 0, 5, "auto.offset.reset"});
   const Account account = story.end().account;
   EXPECT_EQ(account[1].read, 2u);
-  EXPECT_EQ(account[1].skipped, 0u);
-  EXPECT_EQ(account[2].skipped, 0u);
+  EXPECT_EQ(account[1].balance.skipped(), 0u);
+  EXPECT_EQ(account[2].balance.skipped(), 0u);
 }
 
 TEST(Account, what_a_reader_jumps_over_later_is_skipped) {
@@ -254,7 +273,7 @@ TEST(Account, what_a_reader_jumps_over_later_is_skipped) {
   for (int64_t id = 1; id <= 5; ++id) story.write(id, id - 1);
   story.read(5, 0, {1, 2});
   story.reset(5);
-  EXPECT_EQ(story.end().account[1].skipped, 3u);
+  EXPECT_EQ(story.end().account[1].balance.skipped(), 3u);
 }
 
 TEST(Account, markers_are_not_skipped) {
@@ -266,7 +285,7 @@ TEST(Account, markers_are_not_skipped) {
   story.read(4, 0, {1, 2});
   story.tell(Story::kConsumer, history::PassedOver{"orders", 0, 2, 3});
   story.read(4, 3, {3});
-  EXPECT_EQ(story.end().account[1].skipped, 0u);
+  EXPECT_EQ(story.end().account[1].balance.skipped(), 0u);
 }
 
 TEST(Account, records_of_a_topic_that_was_made_again_are_new) {
@@ -287,7 +306,7 @@ TEST(Account, records_of_a_topic_that_was_made_again_are_new) {
     EXPECT_EQ(account[0].out_of_order, 0u);
     EXPECT_EQ(account[1].read, 5u);
     EXPECT_EQ(account[1].read_again, 0u);
-    EXPECT_EQ(account[1].skipped, 0u);
+    EXPECT_EQ(account[1].balance.skipped(), 0u);
   }
 }
 
@@ -302,7 +321,7 @@ TEST(Account, offsets_that_a_loss_gives_out_again_are_skipped_by_who_was_beyond_
   story.read(5, 3, {7, 8});
   const ClientAccount c1 = story.end().account[1];
   EXPECT_EQ(c1.read, 5u);
-  EXPECT_EQ(c1.skipped, 3u);
+  EXPECT_EQ(c1.balance.skipped(), 3u);
   EXPECT_EQ(c1.read_again, 0u);
 }
 
@@ -314,9 +333,9 @@ TEST(Account, members_of_a_group_share_what_was_read) {
     story.read(4, 0, {1, 2, 3});
     read_as(story, kSecondConsumer, 4, 2, {3, 4});  // continues where the first had committed
     const Account account = story.end().account;
-    EXPECT_EQ(account[1].skipped + account[1].read_again, 0u);
+    EXPECT_EQ(account[1].balance.skipped() + account[1].read_again, 0u);
     EXPECT_EQ(account[2].read_again, is_group ? 1u : 0u);
-    EXPECT_EQ(account[2].skipped, is_group ? 0u : 2u);
+    EXPECT_EQ(account[2].balance.skipped(), is_group ? 0u : 2u);
   }
 }
 

@@ -162,10 +162,29 @@ TEST_F(ShareChecksTest, a_record_that_the_next_leader_skips_without_a_verdict_is
 
 TEST_F(ShareChecksTest, a_new_leader_may_not_know_that_a_record_was_given_up) {
   take("a", 0);
+  end("a", 0, history::ShareEnded::kAvailable, "timeout");
+  take("a", 0);
   end("a", 0, history::ShareEnded::kArchived, "timeout");
   lead(0);
   take("b", 0);
   EXPECT_EQ(broken(), "");
+}
+
+TEST_F(ShareChecksTest, a_record_that_is_given_up_before_its_limit_is_found) {
+  take("a", 0);
+  end("a", 0, history::ShareEnded::kArchived, history::kShareRejected);
+  EXPECT_EQ(broken(), "");
+  take("a", 1);
+  end("a", 1, history::ShareEnded::kArchived, history::kShareReleased);
+  EXPECT_EQ(broken(), "Sg3 ");
+}
+
+TEST_F(ShareChecksTest, a_record_that_is_called_deleted_but_is_in_the_log_is_found) {
+  checks_.on(at(1), history::LogStartMoved{.topic = "t", .partition = 0, .start_offset = 1});
+  end("", 0, history::ShareEnded::kArchived, history::kShareGone);
+  EXPECT_EQ(broken(), "");
+  end("", 1, history::ShareEnded::kArchived, history::kShareGone);
+  EXPECT_EQ(broken(), "Sg3 ");
 }
 
 TEST_F(ShareChecksTest, a_leader_that_forgets_a_holder_without_a_reason_is_found) {

@@ -80,7 +80,10 @@ TEST(BesideKafka, a_consumer_that_is_closed_during_a_failover_repeats_its_commit
   const check::ClientAccount& reader = run.report.account.at(1);
   EXPECT_GT(reader.read, 3'000u);
   EXPECT_EQ(reader.read_again, 0u);
-  EXPECT_LT(reader.longest_silence.length_ns, 15'000'000'000) << "its old session was over";
+  const int64_t restarted_ns = (run.begin + seconds(23 + 25)).ns;
+  EXPECT_LT(reader.longest_silence.from_ns + reader.longest_silence.length_ns - restarted_ns,
+            15'000'000'000)
+      << "its old session was over";
 }
 
 TEST(BesideKafka, a_group_with_short_sessions_outlives_a_silent_coordinator) {

@@ -9,7 +9,6 @@
 #include "broker/history/commits.h"
 #include "broker/history/machines.h"
 #include "broker/history/records.h"
-#include "scenarios/harness/run/record_processed.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"
@@ -113,7 +112,7 @@ TEST(ClientLife, a_consumer_whose_own_commit_fails_processes_each_record_once_an
       "faults": { "timeline": [ { "kind": "kill", "node": "b1", "restart_after": "6s", "at": ")" +
                                   at + R"(" } ] },
       "until": { "time": "25s" } })");
-    const auto processed = events_of<RecordProcessed>(result, 3);
+    const auto processed = events_of<history::RecordProcessed>(result, 3);
     ASSERT_EQ(processed.size(), 4u);
     for (size_t i = 0; i < processed.size(); ++i)
       EXPECT_EQ(processed[i].payload.offset, static_cast<Offset>(i));

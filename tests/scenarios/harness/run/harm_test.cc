@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "model/harm/waits.h"
+#include "model/harm/balance_count.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/run/stalls.h"
 #include "tests/scenarios/harness/run/parsed.h"
@@ -21,8 +21,8 @@ std::string measured(const RunResult& run, bool sees_all) {
   check::Waits waits(parties, records, receipts, setup.least);
   bus.subscribe(parties);
   bus.subscribe(records);
-  bus.subscribe(waits);
   bus.subscribe(receipts);
+  bus.subscribe(waits);
   const sim::EventLog& events = run.recorder->log();
   int64_t end_ns = 0;
   for (uint64_t i = events.first_index(); i < events.end_index(); ++i) {
@@ -37,11 +37,13 @@ std::string measured(const RunResult& run, bool sees_all) {
   const check::RecordCounts counts = records.count(end_ns);
   const auto wanted = records.wanted(counts.fates);
   std::string text = fmt::format("lost {}\n", std::ranges::count(counts.fates, check::Fate::kLost));
-  for (const check::Wait& wait : waits.count(wanted).waits)
+  for (const auto& [node, read] : receipts.settle(wanted, end_ns))
+    text += fmt::format("{}: {} {}\n", node, read.read, read.read_again);
+  const check::Balances balances = count_balances(receipts, waits, wanted, end_ns);
+  for (const check::Wait& wait : waits.count(wanted, balances.overdue).waits)
     text += fmt::format("{} {} {}\n", to_string(waits.lines()[wait.line].activity), wait.from_ns,
                         wait.length_ns);
-  for (const auto& [node, read] : receipts.count(wanted, end_ns))
-    text += fmt::format("{}: {} {} {}\n", node, read.read, read.read_again, read.skipped);
+  for (const auto& [node, balance] : balances.clients) text += balance_json(balance) + "\n";
   return text;
 }
 

@@ -76,7 +76,7 @@ TEST(TopicOperations, more_partitions_are_written_and_read) {
       played(with_administrator(R"("do": "create-partitions", "topic": "orders", "partitions": 4)"),
              &written);
   EXPECT_GT(written.count, 10);
-  EXPECT_EQ(account_of(result, "c2").skipped, 0u);
+  EXPECT_EQ(account_of(result, "c2").balance.skipped(), 0u);
 }
 
 TEST(TopicOperations, deleted_records_are_neither_lost_nor_read) {
@@ -84,7 +84,8 @@ TEST(TopicOperations, deleted_records_are_neither_lost_nor_read) {
       played(with_administrator(R"("do": "delete-records", "topic": "orders")"));
   EXPECT_EQ(account_of(result, "p1").lost, 0u);
   const check::ClientAccount& late = account_of(result, "c2");
-  EXPECT_GT(late.skipped, 50u) << "records that were written while there was no reader are deleted";
+  EXPECT_GT(late.balance.skipped(), 50u)
+      << "records that were written while there was no reader are deleted";
 }
 
 TEST(TopicOperations, settings_change_under_load) {
@@ -142,7 +143,7 @@ TEST(TopicOperations, a_group_reads_again_or_skips_as_it_is_told) {
   EXPECT_GT(account_of(again, "c2").read_again, 100u);
   const RunResult skipping = played(with_administrator(
       R"("do": "reset-offsets", "group": "g", "topic": "orders", "to": "latest")"));
-  EXPECT_GT(account_of(skipping, "c2").skipped, 50u);
+  EXPECT_GT(account_of(skipping, "c2").balance.skipped(), 50u);
 }
 
 TEST(TopicOperations, clients_live_on_without_a_deleted_topic) {

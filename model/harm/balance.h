@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Balance: what became of the records that a reader was owed. The members of a group each have a
+// part of the group's balance.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+
+#include "broker/base/ids.h"
+
+namespace faultline::check {
+
+// Invariant: owed == once + several + the sum of `unfinished`.
+struct Balance {
+  // Why a record is not finished. The reasons from kSkipped on are harm.
+  enum Reason : uint8_t {
+    kBeforeStart,  // the reader started behind it, as auto.offset.reset=latest does
+    kAfterStop,    // the reader had reached its `stop`, or its program had ended
+    kRecent,       // it was still under way at the end, or its commit was not yet due
+    kUnknown,      // the wire does not show whether the program wanted or processed it
+    kElsewhere,    // the reader has finished its original at the other site, or another copy
+    kSkipped,      // the reader's position jumped over it
+    kDeleted,      // retention or an operation deleted it first
+    kAbandoned,    // the reader had fetched it, but resumed behind it
+    kGivenUp,      // a share group had delivered it as often as it may
+    kBehind,       // it was overdue at the end
+  };
+
+  uint64_t missed() const;  // the unfinished records that are harm
+  uint64_t skipped() const { return unfinished[kSkipped] + unfinished[kDeleted]; }
+  bool is_even() const;  // returns whether the invariant holds
+  void add(const Balance& other);
+  void multiply(uint64_t scale);
+
+  uint64_t owed = 0;
+  uint64_t once = 0;
+  uint64_t several = 0;
+  std::array<uint64_t, kBehind + 1> unfinished{};  // by Reason
+  // From the ack of a record, or the later start of its reader, until it was first finished. For an
+  // overdue record, until the end of the run.
+  int64_t greatest_age_ns = 0;
+  // The first missed record of some partition; the offset is -1 if none was missed.
+  TopicPartition missed_in{};
+  Offset missed_at = -1;
+};
+
+std::string balance_json(const Balance& balance);
+
+}  // namespace faultline::check

@@ -1,0 +1,206 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Goal: each record is accounted for until its consumer has finished it, and all verbs agree on each kind of harm.
+Method: the scenarios in balance/ and harm/, an independent recount, and the table that `faultline help words` prints.
+
+Usage: balance_test.py FAULTLINE CLASS
+"""
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[2]
+FAULTLINE = os.environ["FAULTLINE"] = os.path.abspath(sys.argv.pop(1))
+sys.path[:0] = [str(ROOT / "tests/support"), str(ROOT / "analysis/python")]
+
+import faultline as module
+from recount import contradictions, recount
+
+
+def faultline(verb, file, *words, sets=()):
+    command = [FAULTLINE, verb, file, *words, *(f"--set={each}" for each in sets)]
+    return subprocess.run(list(map(str, command)), cwd=HERE / "balance", capture_output=True, text=True, check=False)
+
+
+def run(file, *sets, more=()):
+    done = faultline("run", file, "--json", *more, sets=sets)
+    assert done.stdout, done.stderr
+    result = json.loads(done.stdout)
+    return {**result, "code": done.returncode, "text": "\n".join(f"{line['label']} {line['text']}" for line in result["outcome"])}
+
+
+def canonical(file, *sets):
+    printed = faultline("lint", file, "--canonical", sets=sets).stdout
+    return json.loads(printed[printed.index("{\n"):])
+
+
+def broken(result):
+    return [finding["rule_id"] for each in result["report"]["properties"] for finding in each["findings"] if finding["kind"] == "violation"]
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+
+class Sums(Case):
+    def counted(self, file, *sets):
+        """Returns the result of a run whose sums hold, and that the recount does not contradict."""
+        recorded = self.folder / "a.flrun"
+        result = run(file, *sets, more=("--out", recorded))
+        counts = recount(faultline("events", recorded, "--json").stdout.splitlines(), clients=canonical(file, *sets)["clients"])
+        self.assertEqual("", contradictions(counts, result))
+        for each in result["account"].values():
+            if "due" in each:
+                self.assertEqual(each["due"], each["acked"] + sum(each["refused"].values()) + each["in_doubt"] + each["unsent"])
+            if balance := each.get("balance"):
+                self.assertEqual(balance["owed"], balance["once"] + balance["several"] + sum(balance["unfinished"].values()))
+        return result
+
+    def test_a_commit_before_the_work_loses_the_rest_of_a_poll(self):
+        result = self.counted("committed-but-not-processed.json")
+        self.assertRegex(result["text"], "UNREAD 16. .*\nbecause they were committed before their work had ended")
+        harm = self.counted("committed-but-not-processed.json", "clients.bill.config.application.commit=after")["harm"]
+        self.assertEqual((0, True), (harm["never_processed"], 50 < harm["finished_again"] < 70))
+
+    def test_a_member_that_has_left_cannot_commit_and_is_stuck(self):
+        result = self.counted("expelled-member-commits.yaml")
+        offset = result["stalls"][0]["stuck"][0]["offset"]
+        self.assertIn(f"stuck at metrics-0@{offset}, which it fetched 6 times", result["text"])
+        self.assertEqual([500, result["account"]["burst"]["acked"] - offset - 500],
+                         [result["harm"]["finished_again"], result["harm"]["never_processed"]])
+        self.assertIn("PROMISES kept", run("expelled-member-commits.yaml", "clients.job.config.max.poll.records=20", "clients.job.record_time=1ms")["text"])
+
+    def test_a_processor_that_aborts_everything_is_stuck(self):
+        etl = {"id": "etl", "type": "processor", "topic": "logs", "to": "errors", "abort_every": 1,
+               "config": {"group.id": "etl", "auto.offset.reset": "earliest"}}
+        result = self.counted("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(etl)}")
+        self.assertEqual(result["account"]["web"]["acked"], result["harm"]["never_processed"])
+        self.assertIn("until the end; stuck at logs-0@0", result["text"])
+
+    def test_a_group_that_starts_over_is_harmed_but_breaks_no_promise(self):
+        result = self.counted("group-starts-over.json")
+        self.assertEqual((0, result["account"]["bill"]["read_again"]), (result["code"], result["harm"]["finished_again"]))
+        self.assertGreater(result["harm"]["finished_again"], 500)
+
+    def test_a_reader_that_a_fault_stops_is_still_owed_its_records(self):
+        result = self.counted("unread-has-no-limit.json")
+        self.assertRegex(result["text"], "(?s)reads of group bill for 7.*UNREAD 8.. .*because retention")
+        self.assertIn("PROMISES kept", self.counted("unread-has-no-limit.json", "faults={}", "clients.bill.stop=15s")["text"])
+
+    def test_the_records_of_a_deleted_topic_and_of_added_partitions_are_owed(self):
+        away = 'faults.timeline=[{"at":"10s","kind":"pause","node":"bill","for":"12s"}]'
+        for sets in ([away, 'operations=[{"at":"20s","do":"delete-topic","topic":"orders"}]', "clients.shop.stop=18s"],
+                     ["faults={}", 'operations=[{"at":"10s","do":"create-partitions","topic":"orders","partitions":6}]',
+                      "clients.shop.config.metadata.max.age.ms=2000", "clients.shop.stop=25s"]):
+            with self.subTest(sets):
+                result = self.counted("group-starts-over.json", "until.time=30s", *sets)
+                left = result["account"]["shop"]["acked"] - result["account"]["bill"]["read"]
+                self.assertGreater(left, 50)
+                self.assertEqual(left, result["harm"]["never_processed"])
+
+    def test_readers_wait_whatever_the_acks_are(self):
+        for acks in ("all", "0"):
+            result = self.counted("readers-wait-with-acks-0.json", f"clients.shop.acks={acks}")
+            self.assertEqual(1, result["code"])
+            self.assertAlmostEqual(47000, result["stalls"][0]["ms"], delta=2000)
+
+    def test_a_backlog_has_a_start_an_end_and_a_worst_age(self):
+        stall, = run("backlog-begins-late.yaml", "until.time=200s", "clients.growth.stop=80s")["stalls"]
+        # From 30 s on, 25 records arrive each second, and the group does 15. It needs 100 s for the surplus.
+        self.assertTrue(20000 < stall["from_ms"] < 45000 and 150000 < stall["to_ms"] and 25000 < stall["ms"] < 60000, stall)
+
+    def test_an_idle_card_changes_no_count(self):
+        plain, carded = (self.counted("producer-falls-behind.json", *sets) for sets in ([], ["cluster.network.card=100GB"]))
+        self.assertEqual((1, plain["harm"]), (carded["code"], carded["harm"]))
+        self.assertEqual(1, plain["code"])
+        self.assertAlmostEqual(20 * 95, plain["account"]["shop"]["due"], delta=40)
+        self.assertEqual(0, run("producer-falls-behind.json", "clients.shop.rate=1/s")["code"])
+
+    def test_a_producer_that_is_killed_leaves_its_overdue_records_unsent(self):
+        killed = run("producer-falls-behind.json", 'faults.timeline=[{"at":"50s","kind":"kill","node":"shop","restart_after":"1s"}]')
+        self.assertAlmostEqual(20 * 94, killed["account"]["shop"]["due"], delta=100)
+
+    def test_healthy_scaled_runs_have_no_harm(self):
+        self.assertIn("kept in 16 runs", faultline("check", "healthy-run-unread.yaml", "--seeds", "1..16").stdout)
+
+    def test_branch_exits_as_check_does(self):
+        self.assertEqual([2, 2], [faultline("check", "branch-untested.json", "--seeds", "1..3").returncode,
+                                  faultline("branch", "branch-untested.json", "--at", "1s", "--seeds", 3).returncode])
+
+    def test_a_share_group_fills_its_window_and_gives_up_no_record_early(self):
+        flood, recorded = ROOT / "scenarios/queue-flood.json", self.folder / "a.flrun"
+        self.assertEqual(0, run(flood, more=("--out", recorded))["code"])
+        held, spans = set(), []
+        for event in map(json.loads, faultline("events", recorded, "--kind", "share", "--json").stdout.splitlines()):
+            said = event["payload"]
+            if event["kind"] == "share.taken":
+                held.update(range(said["start"], said["end"]))
+                spans.append(said["end"] - min(held))
+            elif event["kind"] == "share.ended":
+                held.difference_update(range(said["start"], said["end"]))
+            elif event["kind"] == "share.began":
+                held.clear()
+        self.assertGreaterEqual(sum(span >= 100 for span in spans), 5)
+        self.assertIn("given-up-with-reason", broken(run(flood, 'rules_off=["use_all_deliveries"]')))
+
+
+TWINS = [{"id": name, "type": "producer", "topic": "t", "rate": "5/s", "start": start, "config": {"transactional.id": "till"}}
+         for name, start in (("old", "0s"), ("new", "2s"))]
+HARMED = {
+    "lost": ("../harm/acks-0.json",),
+    "refused": ("../harm/refused-records.yaml",),
+    "doubled": ("retries.yaml",),
+    "processed_twice": ("../harm/stream-repeats.yaml", "until.settle=40s"),
+    "dropped": ("stream-rejects-all.yaml",),
+    "aborted_but_read": (ROOT / "scenarios/museum/b44-found.json",),
+    "never_processed": ("committed-but-not-processed.json", "until.time=30s"),
+    "clients_ended": ("retries.yaml", f"clients={json.dumps(TWINS)}", "errors=[]"),
+    "not_read_back": ("retries.yaml", "errors=[]", 'security={"protocol":"SSL","certificates":{"valid":"6s"}}'),
+    "unsent": ("producer-falls-behind.json", "until.time=10s", "until.settle=10s"),
+    "finished_again": ("committed-but-not-processed.json", "until.time=30s", "clients.bill.config.application.commit=after"),
+    "out_of_order": ("retries.yaml",),
+}
+
+
+class Table(Case):
+    def test_all_verbs_agree_on_each_kind_of_harm(self):
+        rows = re.findall(r"([A-Z]+) +.*; harm\.(\w+) in JSON, limit expect\.(\w+), symptom (.*)", faultline("help", "words").stdout)
+        self.assertEqual(list(HARMED), [row[1] for row in rows])
+        for label, key, limit, symptom in rows:
+            with self.subTest(key):
+                file = self.folder / f"{key}.json"
+                file.write_text(json.dumps({**canonical(*HARMED[key]), "expect": {}}))
+                self.walk(file, label, key, limit, symptom)
+
+    def walk(self, file, label, key, limit, symptom):
+        result = run(file)
+        count, seeds = result["harm"][key], ("--seeds", "{0}..{0}".format(result["seed"]))
+        self.assertGreater(count, 0)
+        headline = f"{label} +{count:,} "
+        self.assertRegex(result["text"], headline)
+        self.assertNotIn("PROMISES kept", result["text"])
+        self.assertEqual([1, 0], [sum(rule.endswith("-within-limit") for rule in broken(run(file, f"expect.{limit}={most}")))
+                                  for most in (count - 1, count)])
+        checked = faultline("check", file, *seeds, "--junit", self.folder / "a.xml")
+        self.assertRegex(checked.stdout, headline)
+        self.assertIn(f"{label} {count} ", (self.folder / "a.xml").read_text(encoding="utf-8"))
+        self.assertEqual(result["code"], checked.returncode)
+        for name in {symptom, label}:
+            self.assertEqual(1, faultline("check", file, *seeds, "--symptom", name).returncode, name)
+        self.assertRegex(faultline("why", file, "--symptom", symptom).stdout, headline)
+        branched = json.loads(faultline("branch", file, "--at", "0s", "--seeds", 2, "--symptom", symptom, "--json").stdout)
+        self.assertEqual((True, key == "lost"), (branched["failed"] > 0, branched["lost"] > 0 and key == "lost"))
+        compared = faultline("compare", file, *seeds, "--versus", "name=other").stdout
+        self.assertRegex(compared, rf"(?s){headline}.* {count:,} .* {count:,}\b")
+        in_python = module.run(file)
+        self.assertEqual((result["harm"], result["load"]), (in_python.harm, in_python.json["load"]))
+
+
+if __name__ == "__main__":
+    unittest.main(warnings="ignore")
