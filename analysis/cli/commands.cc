@@ -180,6 +180,13 @@ void add_check(CLI::App& check, CheckOptions& options) {
   add_sets(check, options.sets);
 }
 
+void add_tries(CLI::App& verb, std::optional<bool>& tries) {
+  verb.add_flag_callback(
+      "--try", [&tries] { tries = true; },
+      "Simulate all repairs, even of a long run or with real programs");
+  verb.add_flag_callback("--no-try", [&tries] { tries = false; }, "Do not simulate repairs");
+}
+
 void add_runs(CLI::App& app, Parsed& parsed) {
   CLI::App* run =
       app.add_subcommand("run", "Run a scenario once: what is lost, and was that permitted?");
@@ -200,6 +207,7 @@ void add_runs(CLI::App& app, Parsed& parsed) {
       ->check(CLI::IsMember({"kafka", "processes"}));
   run->add_flag("--json", parsed.run.json, "Print the result as one JSON object");
   run->add_flag("-v,--verbose", parsed.run.verbose, kCodes);
+  add_tries(*run, parsed.run.tries);
   run->add_option(
       "--app-output", parsed.run.app_output,
       "Write the output of --app programs to this file, with simulated times; - prints it");
@@ -209,6 +217,7 @@ void add_runs(CLI::App& app, Parsed& parsed) {
   replay->add_option("RUN", parsed.replay.run, "A file written by `run --out`")->required();
   replay->add_flag("--json", parsed.replay.json, "Print the result as one JSON object, like `run`");
   replay->add_flag("-v,--verbose", parsed.replay.verbose, kCodes);
+  add_tries(*replay, parsed.replay.tries);
 
   CLI::App* check =
       app.add_subcommand("check", "Run a scenario with many seeds, on all processors");

@@ -105,11 +105,11 @@ struct Effect {
 std::vector<Effect> effects() {
   std::vector<Effect> all = {{kShown.name, "show the symptom"}};
   for (const check::HarmKind& kind : check::kHarmKinds)
-    if (!kind.is_mild) all.push_back({kind.figure, kind.effect});
+    if (!kind.is_mild()) all.push_back({kind.figure, kind.effect});
   all.insert(all.end(), {{"in doubt", "leave records in doubt"},
                          {"sent again", "have programs that send records again"}});
   for (const check::HarmKind& kind : check::kHarmKinds)
-    if (kind.is_mild) all.push_back({kind.figure, kind.effect});
+    if (kind.is_mild()) all.push_back({kind.figure, kind.effect});
   all.insert(all.end(), {{"read again", "read records again"},
                          {kViolated.name, "break a promise"},
                          {kStall.name, "stall"}});

@@ -95,7 +95,6 @@ check::Verdict tell_run(const Run& run, uint64_t seed, const Console& console) {
   ASSERT(parsed.ok());
   scenarios::RunResult result =
       scenarios::run_scenario(parsed.scenario, {.seed = seed, .keep_events = true});
-  for (check::Stall& stall : result.report.stalls) stall.sets.clear();  // the demo has no --set
   const check::Verdict verdict = result.report.verdict;
   console.print(fmt::format("\n{}\n", console.styled(Style::kBold, run.title)));
   console.print(draw(report::tell(result.recorder->log(), kLinesMax), console));
@@ -127,7 +126,7 @@ Exit demo(const DemoOptions& options, const Console& console) {
   console.print(story.opening);
   const check::Verdict first = tell_run(story.first, options.seed, console);
   const check::Verdict second = tell_run(story.second, options.seed, console);
-  console.print("\nThe same seed gives the same run, bit for bit. Next:\n");
+  console.print("The same seed gives the same run, bit for bit. Next:\n");
   const auto suggest = [&](const std::string& command, std::string_view what) {
     console.print(fmt::format("  {:<42} {}\n", command, what));
   };

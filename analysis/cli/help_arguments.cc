@@ -163,7 +163,7 @@ std::string words_text() {
   for (const check::HarmKind& kind : check::kHarmKinds)
     text += fmt::format("  {:<24}{}; harm.{} in JSON, limit expect.{}, symptom {}\n", kind.label,
                         kind.text("").substr(1), kind.key, kind.limit.key, kind.symptom);
-  text += "\nCauses of stalls:\n";
+  text += "\nCauses of stalls and of other harm:\n";
   for (int number = 0; number < check::Cause::kKinds; ++number) {
     const auto kind = static_cast<check::Cause::Kind>(number);
     text += fmt::format("  {:<24}{}\n", check::to_string(kind), check::title_of(kind));

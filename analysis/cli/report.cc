@@ -6,6 +6,7 @@
 #include "analysis/cli/long_run.h"
 #include "analysis/cli/passwords.h"
 #include "analysis/cli/playground_options.h"
+#include "analysis/cli/repair_trials.h"
 #include "analysis/cli/report_file.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/explain/report/page.h"
@@ -14,7 +15,6 @@
 #include "analysis/explain/why/model_run.h"
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/support/output/shell_text.h"
-#include "scenarios/harness/run/advice_trial.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/scale.h"
 #include "scenarios/harness/schema/size.h"
@@ -66,7 +66,8 @@ Exit report_summary(const Source& source, const ReportOptions& options, const st
                                           }});
   watch.reset();
   if (!InterruptGuard::was_interrupted())
-    drop_useless_advice(*scenario, result.seed, result.recorder->event_count(), result.report);
+    play_trials(*scenario, result, result.recorder->event_count(), scenarios::TrialMode::kUsual,
+                console);
   const std::string replay = run_command(options, result.seed);
   if (!save(out, Content::kPage, report::summary_page(scenario->name, result.report, replay),
             console))

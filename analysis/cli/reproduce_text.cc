@@ -47,7 +47,7 @@ std::string remedy_text(const Remedy& remedy, const Match& match) {
   if (remedy.waits.ns > 0)
     text += fmt::format("; but {} waits for {}", match.stage.filled("$writer"),
                         symptom::span_text(remedy.waits));
-  return text;
+  return remedy.weakens_durability ? text + "; weakens durability" : text;
 }
 
 std::string remedies_text(const Answer& answer, const Console& console) {

@@ -11,6 +11,7 @@
 #include "analysis/cli/omissions.h"
 #include "analysis/cli/printed_lines.h"
 #include "analysis/cli/queue_text.h"
+#include "analysis/cli/repair_trials.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/cli/verdict_text.h"
 #include "analysis/explain/report/cluster_story.h"
@@ -21,7 +22,6 @@
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
 #include "broker/base/version.h"
-#include "scenarios/harness/run/advice_trial.h"
 #include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/parse.h"
@@ -29,6 +29,12 @@
 
 namespace faultline::cli {
 namespace {
+
+using scenarios::TrialMode;
+
+TrialMode mode_of(std::optional<bool> tries) {
+  return !tries ? TrialMode::kUsual : *tries ? TrialMode::kAll : TrialMode::kNone;
+}
 
 // Names the real libraries. Waits depend on the library, so a stall of built-in clients says for
 // which one they stand.
@@ -84,6 +90,14 @@ std::string command_again(const RunVerbOptions& options, const scenarios::Scenar
   return again;
 }
 
+bool write_plan(const scenarios::Scenario& scenario, uint64_t seed, const std::string& path,
+                const Console& console) {
+  const std::string plan = scenarios::plan_file(scenario, seed);
+  if (path != "-") return save(path, Content::kFaultPlan, plan, console);
+  console.print(plan);
+  return true;
+}
+
 Exit report_interruption(const scenarios::RunResult& result, bool was_to_save,
                          const Console& console) {
   console.complain(fmt::format(
@@ -103,14 +117,9 @@ Exit run(const RunVerbOptions& options, const Console& console) {
       (options.out.empty() || can_save(options.out, Content::kRun, console)) &&
       (prints_lines || can_save(options.app_output, Content::kPrintedLines, console));
   if (!can_write) return Exit::kNoInput;
-  if (!options.plan_out.empty()) {
-    const std::string plan = scenarios::plan_file(*scenario, seed);
-    if (options.plan_out == "-") {
-      console.print(plan);
-      return Exit::kHeld;
-    }
-    if (!save(options.plan_out, Content::kFaultPlan, plan, console)) return Exit::kNoInput;
-  }
+  if (!options.plan_out.empty() && !write_plan(*scenario, seed, options.plan_out, console))
+    return Exit::kNoInput;
+  if (options.plan_out == "-") return Exit::kHeld;
   report::ClusterStory story;
   const scenarios::Scenario played = scenarios::played_by(seed, *scenario);
   if (!options.app_output.empty() && scenario->host == nullptr)
@@ -132,8 +141,10 @@ Exit run(const RunVerbOptions& options, const Console& console) {
       });
   watch.reset();
   const bool is_interrupted = result.stopped_because.ends_with("interrupted");
-  if (!is_interrupted)
-    drop_useless_advice(*scenario, seed, result.recorder->event_count(), result.report);
+  const auto try_repairs = [&, events = result.recorder->event_count()] {
+    play_trials(*scenario, result, events,
+                is_interrupted ? TrialMode::kNone : mode_of(options.tries), console);
+  };
   if (options.app_output == "-") {
     console.print_raw(printed.text());
   } else if (!options.app_output.empty() &&
@@ -141,6 +152,7 @@ Exit run(const RunVerbOptions& options, const Console& console) {
     return Exit::kNoInput;
   }
   if (options.json) {
+    try_repairs();
     const std::string json =
         add_queues(omissions.add_to(search::run_json(scenario->name, result)), queues.list());
     console.print(story.add_to(json, played));
@@ -148,20 +160,23 @@ Exit run(const RunVerbOptions& options, const Console& console) {
     console.print(verdict_text(scenario->name, result, console));
     if (!printed.brokers().empty())
       console.print(fmt::format("  brokers   {}\n", printed.brokers()));
-    console.print(libraries_text(played, result.report));
-    console.print(account_text(result.report.account, queues.list(), console));
-    console.print(omissions.text(console));
-    console.print(files_text(result.files, console));
     console.print(
-        fmt::format("  replay    {}\n", command_again(options, *scenario, seed, console)));
-    console.print(rules_text(*scenario, console, options.verbose));
-    console.print(run_text(played, result, console, options.verbose));
+        libraries_text(played, result.report) +
+        account_text(result.report.account, queues.list(), console) + omissions.text(console) +
+        files_text(result.files, console) +
+        fmt::format("  replay    {}\n", command_again(options, *scenario, seed, console)) +
+        rules_text(*scenario, console, options.verbose) +
+        run_text(played, result, console, options.verbose));
   }
   if (is_interrupted) return report_interruption(result, !options.out.empty(), console);
-  const Exit exit = exit_of(result.report.verdict);
-  if (options.out.empty()) return exit;
-  const Slice bytes = search::record_run(*scenario, result);
-  return save(options.out, Content::kRun, bytes.text(), console) ? exit : Exit::kNoInput;
+  const bool is_saved =
+      options.out.empty() ||
+      save(options.out, Content::kRun, search::record_run(*scenario, result).text(), console);
+  if (!options.json) {
+    try_repairs();
+    console.print(outcome_text(report::repair_lines(result.report), console));
+  }
+  return is_saved ? exit_of(result.report.verdict) : Exit::kNoInput;
 }
 
 // Returns the lines that say whether a difference of builds explains a diverged replay.
@@ -245,8 +260,11 @@ Exit replay(const ReplayOptions& options, const Console& console) {
   if (branch) run_options.choices.reset();
   scenarios::RunResult result = branch ? scenarios::run_branch(*scenario, run_options, *branch)
                                        : scenarios::run_scenario(*scenario, run_options);
-  if (!branch)
-    drop_useless_advice(*scenario, result.seed, result.recorder->event_count(), result.report);
+  const auto try_repairs = [&] {
+    play_trials(*scenario, result, result.recorder->event_count(),
+                branch ? TrialMode::kNone : mode_of(options.tries), console);
+  };
+  if (options.json) try_repairs();
   if (!options.json) console.print(verdict_text(scenario->name, result, console));
   const bool is_same =
       result.recorder->fingerprint() == recorded_run->info.fingerprint && result.replay_on_track;
@@ -273,6 +291,8 @@ Exit replay(const ReplayOptions& options, const Console& console) {
   console.print(run_text(played, result, console, options.verbose));
   console.print(
       fmt::format("  replayed  {} events, equal bit for bit\n", result.recorder->event_count()));
+  try_repairs();
+  console.print(outcome_text(report::repair_lines(result.report), console));
   return exit_of(result.report.verdict);
 }
 

@@ -75,6 +75,7 @@ Exit run_on_nodes(const std::string& on, const RunVerbOptions& options, const Co
   console.print(fmt::format("  on        {}\n", real_options.software.name));
   console.print(account_text(result->report.account, console));
   console.print(run_text(result->played, *result, console, options.verbose));
+  console.print(outcome_text(report::repair_lines(result->report), console));
   return exit_of(result->report.verdict);
 }
 

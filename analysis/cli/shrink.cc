@@ -40,13 +40,25 @@ std::string size_text(const scenarios::Scenario& scenario, size_t faults) {
 
 // Keeps at least half of the original amount. Otherwise hours of records would shrink to a single
 // one that was in flight.
-void keep_half(const symptom::Symptom& symptom, const Past& failure,
+// Without a symptom or a broken promise, it keeps the worst harm or stall.
+void keep_half(std::optional<symptom::Symptom> symptom, const Past& failure,
                shrink::ShrinkOptions& options) {
-  const std::vector<symptom::Observation> all = symptom::felt(
-      symptom, failure.scenario, scenarios::run_scenario(failure.scenario, {.seed = failure.seed}));
-  options.symptom = symptom::to_string(symptom);
+  if (!symptom && (!options.property.empty() || !failure.scenario.expect.violated.empty())) return;
+  const scenarios::RunResult run =
+      scenarios::run_scenario(failure.scenario, {.seed = failure.seed});
+  if (!symptom) {
+    const check::HarmKind* const worst = check::worst_harm_of(run.report);
+    if (run.report.verdict == check::Verdict::kViolated ||
+        (worst == nullptr && run.report.stalls.empty()))
+      return;
+    symptom = worst != nullptr
+                  ? symptom::symptom_of(*worst)
+                  : symptom::Symptom{.word = symptom::Word::kStuck, .is_any_stall = true};
+  }
+  const std::vector<symptom::Observation> all = symptom::felt(*symptom, failure.scenario, run);
+  options.symptom = symptom::to_string(*symptom);
   options.shows =
-      symptom::at_least_half(symptom, all.empty() ? symptom::Observation{} : all.front());
+      symptom::at_least_half(*symptom, all.empty() ? symptom::Observation{} : all.front());
 }
 
 std::string summary_text(const Past& failure, const shrink::Shrunk& shrunk, double seconds) {
@@ -90,7 +102,7 @@ Exit shrink(const ShrinkVerbOptions& options, const Console& console) {
   shrink_options.property = options.property;
   const auto symptom = read_symptom(options.symptom, failure->scenario, console);
   if (!symptom) return symptom.error();
-  if (*symptom) keep_half(**symptom, *failure, shrink_options);
+  keep_half(*symptom, *failure, shrink_options);
   WaitingLine line(console, 0);
   uint64_t runs = 0;
   std::string smallest;

@@ -46,6 +46,7 @@ struct RunVerbOptions {
   std::string plan_out;  // where to write the seed's plan; "-": only print it; empty: nowhere
   bool json = false;
   bool verbose = false;
+  std::optional<bool> tries{};  // --try or --no-try
   std::string app_output;  // where to write what applications print; "-": show it; empty: nowhere
 };
 Exit run(const RunVerbOptions& options, const Console& console);
@@ -54,6 +55,7 @@ struct ReplayOptions {
   std::string run;  // a recorded run
   bool json = false;
   bool verbose = false;
+  std::optional<bool> tries{};
 };
 Exit replay(const ReplayOptions& options, const Console& console);
 

@@ -175,8 +175,10 @@ std::string outcome_text(const report::OutcomeLines& lines, const Console& conso
 std::string verdict_text(const std::string& scenario, const scenarios::RunResult& result,
                          const Console& console) {
   const std::string failure = start_failure_of(result);
+  report::OutcomeLines lines = report::outcome_of(result.report);
+  std::erase_if(lines, [](const report::OutcomeLine& line) { return line.is_advice(); });
   const std::string outcome =
-      failure.empty() ? outcome_text(report::outcome_of(result.report), console)
+      failure.empty() ? outcome_text(lines, console)
                       : fmt::format("{}  {}\n  --app-output - prints all that the brokers wrote\n",
                                     console.styled(Style::kBold, "STOPPED "), failure);
   return outcome + fmt::format("{}  {}  seed {}  fingerprint {}\n",

@@ -182,6 +182,9 @@ Exit why(const WhyOptions& options, const Console& console) {
   Result<why::Explanation> told = why::is_model_run(*run)
                                       ? why::explain_model_run(*run, *explain_options)
                                       : why::explain(*run, *explain_options);
+  if (told && told->worst_harm != nullptr && !symptom)
+    if (const auto of_harm = symptom::to_explain(*run, symptom::symptom_of(*told->worst_harm)))
+      told = why::explain(*run, *of_harm);
   if (told)
     if (const Result<void> looked =
             add_chances(*run, options.futures, symptom, permitted_host(console), *told);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/incident/evidence.h"
 #include "analysis/incident/grave.h"
@@ -61,22 +62,6 @@ std::string setting_in(const std::string& set) {
   const size_t config = set.find(kConfig);
   return config == std::string::npos ? set.substr(set.rfind('.', set.find('=')) + 1)
                                      : set.substr(config + kConfig.size());
-}
-
-// Fills in the names of this stage. A name that contains a dot is quoted, or it would be read as
-// two keys.
-std::string filled_paths(const Stage& stage, std::string set) {
-  constexpr std::pair<std::string_view, std::string_view> kPaths[] = {
-      {"topics.$topic", "topics[\"$topic\"]"},
-      {"clients.$writer", "clients[id=$writer]"},
-      {"clients.$reader", "clients[id=$reader]"}};
-  for (const auto& [plain, quoted] : kPaths) {
-    const std::string name = stage.filled(plain.substr(plain.find('$')));
-    if (!name.contains('.')) continue;
-    for (size_t at = set.find(plain); at != std::string::npos; at = set.find(plain, at))
-      set.replace(at, plain.size(), quoted);
-  }
-  return stage.filled(set);
 }
 
 Duration span_of(const Story& story, const Observation& felt) {
@@ -461,15 +446,12 @@ class Search {
     const Match& match = *answer_.found;
     const std::string text = scenarios::to_json(match.stage.scenario);
     const Duration waited = longest_wait(match.stage, run_seed(match.stage.scenario, match.seed));
-    for (const std::string_view each : match.story.remedies) {
+    for (const check::Repair& each : candidates_of(match.story, match.stage)) {
       if (!goes_on()) return;
-      Remedy remedy{.set = filled_paths(match.stage, std::string(each))};
+      Remedy remedy{.set = fmt::format("{}", fmt::join(each.sets, " & ")),
+                    .weakens_durability = each.weakens_durability};
       std::vector<scenarios::Override> sets;
-      for (std::string_view rest = remedy.set; !rest.empty();) {
-        const size_t end = std::min(rest.find(" & "), rest.size());
-        sets.push_back(scenarios::parse_override(rest.substr(0, end)));
-        rest.remove_prefix(std::min(end + 3, rest.size()));
-      }
+      std::ranges::transform(each.sets, std::back_inserter(sets), scenarios::parse_override);
       const scenarios::ParseOutcome parsed = scenarios::parse_scenario(text, "a remedy", sets);
       if (!parsed.ok()) continue;
       uint64_t shown = 0;

@@ -32,7 +32,8 @@ struct SeenError {
 
 struct Remedy {
   enum class Effect : uint8_t { kPrevents, kLessens, kNone };
-  std::string set;  // an override, as for `run --set`
+  std::string set;  // overrides as for `run --set`, joined by " & "
+  bool weakens_durability = false;
   Effect effect = Effect::kNone;
   Duration span;   // what remains of the symptom
   Duration waits;  // the writer's longest silence, if the setting makes it much longer

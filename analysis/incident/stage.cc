@@ -17,6 +17,7 @@
 #include "analysis/incident/evidence.h"
 #include "analysis/incident/settings.h"
 #include "broker/metadata/config_defs.h"
+#include "scenarios/harness/repair/candidates.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/units.h"
@@ -410,12 +411,10 @@ void add_work(const KnownSettings& known, Stage& stage) {
   const int64_t work_ms = 6 * number_in(known, "reader", "max.poll.interval.ms", 300'000) /
                           number_in(known, "reader", "max.poll.records", 500) / 5;
   stage.names.emplace_back("$work", fmt::format("{}ms", std::max<int64_t>(1, work_ms)));
-  constexpr int64_t kSoonMs = 4000;
-  stage.names.emplace_back("$few", std::to_string(std::max<int64_t>(1, kSoonMs / (work_ms + 1))));
 }
 
 // Adds the times that follow from the length of the main fault.
-void add_times(Duration retention, Duration offsets, Stage& stage) {
+void add_times(Duration retention, Stage& stage) {
   const auto add = [&](const char* name, const std::string& value) {
     stage.names.emplace_back(name, value);
   };
@@ -427,13 +426,8 @@ void add_times(Duration retention, Duration offsets, Stage& stage) {
   add("$more", time(stage.length + seconds(30)));
   add("$back", time(kStart + stage.length));
   add("$late", time(kStart + stage.length + kAfter));
-  add("$twice", std::to_string(((stage.length + seconds(30)) * 2).to_ms()));
   add("$retention", std::to_string(retention.to_ms()));
   add("$segment", std::to_string(std::max<int64_t>(1000, retention.to_ms() / 24)));
-  add("$offsets", std::to_string(2 * std::max(stage.length, offsets).to_ms() / 60'000));
-  constexpr int64_t kHourMs = 3'600'000;
-  add("$longer",
-      std::to_string((2 * std::max(stage.length, retention).to_ms() / kHourMs + 1) * kHourMs));
 }
 
 // Adds how far timestamps are from the clock: further than retention and the brokers' limits
@@ -451,7 +445,6 @@ void add_ages(const Understood& understood, const KnownSettings& known, Duration
       age = std::max(age, milliseconds(std::min(fact.age_ms, kMost.to_ms())));
   const Duration ahead = beyond("message.timestamp.after.max.ms", seconds(3600));
   stage.names.emplace_back("$age", fmt::format("{}ms", age.to_ms()));
-  stage.names.emplace_back("$older", std::to_string((age * 2).to_ms()));
   stage.names.emplace_back("$ahead", fmt::format("{}ms", ahead.to_ms()));
 }
 
@@ -522,7 +515,7 @@ void set_length(const Story& story, const Understood& understood, const Asked& a
     stage.length = time_in(known, "writer", "transaction.timeout.ms", "ms", seconds(900));
   if (!stage.is_length_known) stage.length = std::max(stage.length, Duration{kept.ns / 6 * 7});
   if (stage.length.ns == 0) stage.length = Duration{retention.ns / 6 * 7};
-  add_times(retention, kept, stage);
+  add_times(retention, stage);
   add_ages(understood, known, retention, stage);
 }
 
@@ -546,7 +539,6 @@ Result<Stage> set_up(const Story& story, const Understood& understood, const Ask
   const std::string topic = stage.filled("$topic");
   const int32_t copies = copies_of(understood, topic);
   stage.names.emplace_back("$copies", std::to_string(copies));
-  stage.names.emplace_back("$fewer", std::to_string(std::max(1, copies - 1)));
   stage.names.emplace_back("$budget", "{" + budget_of(understood) + "}");
   KnownSettings known(understood, stage);
   set_length(story, understood, asked, known, stage);
@@ -585,6 +577,23 @@ Result<Stage> set_up(const Story& story, const Understood& understood, const Ask
           "a small cluster stands for yours: {} broker{}, one controller, one topic and no racks",
           brokers, brokers == 1 ? "" : "s"));
   return stage;
+}
+
+std::vector<check::Repair> candidates_of(const Story& story, const Stage& stage) {
+  std::set<std::string> clients;
+  for (const scenarios::Client& each : stage.scenario.clients)
+    if (each.id != "others") clients.insert(each.id);  // it only keeps the topic busy
+  std::vector<check::Repair> all;
+  for (const KnownCause& cause : story.causes)
+    for (check::Repair& each :
+         scenarios::candidates_for({stage.scenario,
+                                    {.kind = cause.kind, .setting = cause.setting},
+                                    clients,
+                                    {stage.filled("$topic")},
+                                    stage.length.to_ms()}))
+      if (std::ranges::count(all, each.sets, &check::Repair::sets) == 0)
+        all.push_back(std::move(each));
+  return all;
 }
 
 }  // namespace faultline::incident

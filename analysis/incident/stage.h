@@ -49,4 +49,7 @@ struct Stage {
 Result<Stage> set_up(const Story& story, const Understood& understood, const Asked& asked,
                      const Story* also = nullptr);
 
+// Returns the repairs that the table of remedies has for the causes of the story.
+std::vector<check::Repair> candidates_of(const Story& story, const Stage& stage);
+
 }  // namespace faultline::incident

@@ -160,20 +160,13 @@ constexpr View kDrawn =
     R"({ "until": { "time": "120s" }, "faults": { "random": { "profile": "swarm", "knobs": false,
   "from": "30s", "quiet_after": "90s", "budget": $budget } } })";
 
-// --- what prevents it ---
+// --- its causes ---
 
-constexpr View kAll = "clients.$writer.acks=all";
-constexpr View kIdempotent = "clients.$writer.idempotence=true & clients.$writer.acks=all";
-constexpr View kEarliest = "clients.$reader.config.auto.offset.reset=earliest";
-constexpr View kKeepOffsets = "cluster.config.offsets.retention.minutes=$offsets";
-constexpr View kThreeOffsetsCopies = "cluster.config.offsets.topic.replication.factor=3";
-constexpr View kOneInSync = "topics.$topic.config.min.insync.replicas=1";
-constexpr View kAppendTime = "topics.$topic.config.message.timestamp.type=LogAppendTime";
-constexpr View kFewerRecords =
-    "clients.$reader.config.max.poll.records=20 & clients.other.config.max.poll.records=20";
-constexpr View kLongerWork =
-    "clients.$reader.config.max.poll.interval.ms=1200000 & "
-    "clients.other.config.max.poll.interval.ms=1200000";
+using enum check::CauseKind;
+constexpr KnownCause kShortRetention = {kRetention, "retention.ms"};
+constexpr KnownCause kOneOffsetsCopy = {kOffsetsLost, "offsets.topic.replication.factor"};
+constexpr KnownCause kTimestamps = {kDenied, "message.timestamp.type"};
+constexpr KnownCause kBrokerSession = {kFailover, "broker.session.timeout.ms"};
 
 constexpr View kTooSlow =
     "Processing a batch took longer than max.poll.interval.ms. Members were removed from the "
@@ -188,7 +181,7 @@ constexpr Story kStories[] = {
      {FactKind::kBrokerOut, FactKind::kBrokerNew},
      {"writer acks=1", "writer metadata.max.age.ms=3600000"},
      kCutOffThenDead,
-     {kAll, "clients.$writer.config.metadata.max.age.ms=300000"},
+     {{kLeaderOnly}, {kClientWaits, "metadata.max.age.ms"}},
      {.length = Length::kBrokerOut, .usual = seconds(120), .partitions = 3}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -197,7 +190,7 @@ constexpr Story kStories[] = {
      {FactKind::kPause},
      {"writer acks=1"},
      kStandsStill,
-     {kAll, "clients.$writer.config.request.timeout.ms=5000"},
+     {{kLeaderOnly}, {kClientWaits, "request.timeout.ms"}},
      {.length = Length::kPause, .usual = seconds(21)}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -206,7 +199,7 @@ constexpr Story kStories[] = {
      {FactKind::kCut, FactKind::kLeads},
      {"writer acks=1"},
      kMoves,
-     {kAll}},
+     {{kLeaderOnly}}},
     {Word::kLost,
      ClientRole::kWriter,
      "All brokers with a replica lost their disks at the same time.",
@@ -224,8 +217,7 @@ constexpr Story kStories[] = {
      {FactKind::kUnclean, FactKind::kShrinks, FactKind::kBrokerOut},
      {"topic unclean.leader.election.enable=true"},
      kUncleanLeader,
-     {"topics.$topic.config.unclean.leader.election.enable=false",
-      "clients.$writer.acks=all & topics.$topic.config.min.insync.replicas=2"},
+     {{kUncleanElection}},
      {.usual = seconds(120)}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -233,7 +225,7 @@ constexpr Story kStories[] = {
      {FactKind::kOneCopy, FactKind::kBrokerOut},
      {},
      kOneCopyGoes,
-     {"topics.$topic.replication=3"},
+     {{kCopiesLost}},
      {.needed = 2}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -242,7 +234,7 @@ constexpr Story kStories[] = {
      {FactKind::kShrinks, FactKind::kBrokerOut},
      {"writer acks=1"},
      kFollowersCutOff,
-     {"clients.$writer.acks=all & topics.$topic.config.min.insync.replicas=2", kAll},
+     {{kLeaderOnly}},
      {.length = Length::kBrokerOut, .usual = seconds(120), .partitions = 3, .needed = 2}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -250,7 +242,7 @@ constexpr Story kStories[] = {
      {FactKind::kRecovers},
      {},
      kPowerOfAll,
-     {"topics.$topic.config.flush.messages=1"},
+     {{kNotFlushed}},
      {.usual = seconds(10), .amount = Amount::kUpTo}},
     {Word::kLost,
      ClientRole::kWriter,
@@ -258,7 +250,7 @@ constexpr Story kStories[] = {
      {FactKind::kBrokerOut},
      {"writer acks=1"},
      kOnlyDies,
-     {kAll},
+     {{kLeaderOnly}},
      {.usual = seconds(30)}},
 
     {Word::kSkipped,
@@ -268,7 +260,7 @@ constexpr Story kStories[] = {
      {FactKind::kOutOfRange, FactKind::kReset, FactKind::kDeleted},
      {"reader auto.offset.reset=latest"},
      kAwayTooLong,
-     {"topics.$topic.config.retention.ms=$longer", kEarliest},
+     {kShortRetention, {kReset}},
      {.length = Length::kReader}},
     {Word::kSkipped,
      ClientRole::kReader,
@@ -277,7 +269,7 @@ constexpr Story kStories[] = {
      {FactKind::kOutOfRange, FactKind::kReset, FactKind::kDeleted},
      {"reader auto.offset.reset=earliest"},
      kAwayTooLong,
-     {"topics.$topic.config.retention.ms=$longer"},
+     {kShortRetention},
      {.length = Length::kReader}},
     {Word::kSkipped,
      ClientRole::kReader,
@@ -286,7 +278,7 @@ constexpr Story kStories[] = {
      {FactKind::kOldRecords},
      {"topic message.timestamp.type=CreateTime"},
      kOldRecordsGo,
-     {kAppendTime, "topics.$topic.config.retention.ms=$older"},
+     {kShortRetention},
      {.usual = seconds(300)}},
     {Word::kSkipped,
      ClientRole::kReader,
@@ -295,7 +287,7 @@ constexpr Story kStories[] = {
      {FactKind::kReset, FactKind::kAssigned},
      {"reader auto.offset.reset=latest"},
      kGrows,
-     {kEarliest},
+     {{kReset}},
      {.needed = 2}},
     {Word::kSkipped,
      ClientRole::kReader,
@@ -303,7 +295,7 @@ constexpr Story kStories[] = {
      {FactKind::kNoOffset, FactKind::kReset},
      {"reader auto.offset.reset=latest", "reader enable.auto.commit=false"},
      kAway,
-     {kEarliest},
+     {{kReset}},
      {.usual = seconds(60)}},
     {Word::kSkipped,
      ClientRole::kReader,
@@ -312,7 +304,7 @@ constexpr Story kStories[] = {
      {FactKind::kReset, FactKind::kOffsetsExpire},
      {"reader auto.offset.reset=latest"},
      kForgotten,
-     {kKeepOffsets, kEarliest},
+     {{kOffsetsExpired}},
      {.length = Length::kOffsets}},
 
     {Word::kRefused,
@@ -322,7 +314,7 @@ constexpr Story kStories[] = {
      {FactKind::kTooFewInSync},
      {"topic min.insync.replicas=$copies", "writer acks=all"},
      kOneIsStopped,
-     {"topics.$topic.config.min.insync.replicas=$fewer"},
+     {{kTooFewInSync}},
      {.usual = seconds(180)}},
     {Word::kRefused,
      ClientRole::kWriter,
@@ -331,7 +323,7 @@ constexpr Story kStories[] = {
      {FactKind::kTooFewInSync},
      {"topic min.insync.replicas=2", "writer acks=all"},
      kTwoAreAway,
-     {kOneInSync},
+     {{kTooFewInSync}},
      {.usual = seconds(180),
       .advice = "stop the next broker only when the last one is in sync again: with "
                 "min.insync.replicas=1 a record may be on a single disk"}},
@@ -341,7 +333,7 @@ constexpr Story kStories[] = {
      {FactKind::kTooLarge},
      {},
      kTooLarge,
-     {"topics.$topic.config.max.message.bytes=5000000"},
+     {{kDenied, "max.message.bytes"}},
      {.usual = seconds(30)}},
     {Word::kRefused,
      ClientRole::kWriter,
@@ -349,8 +341,7 @@ constexpr Story kStories[] = {
      {FactKind::kOldLeader, FactKind::kExpired},
      {"writer delivery.timeout.ms=2000", "writer request.timeout.ms=1500", "writer linger.ms=5"},
      kLeaderDies,
-     {"clients.$writer.config.delivery.timeout.ms=60000 & "
-      "clients.$writer.config.retries=2147483647"},
+     {{kExpired}},
      {.usual = seconds(20), .needed = 2}},
     {Word::kRefused,
      ClientRole::kWriter,
@@ -359,7 +350,7 @@ constexpr Story kStories[] = {
      {FactKind::kForgotten},
      {},
      kIdle,
-     {"cluster.config.transactional.id.expiration.ms=$twice"},
+     {{kDenied, "transactional.id.expiration.ms"}},
      {.length = Length::kIdentity,
       .advice = "restart the program, or let it create a new producer after a fatal error",
       .amount = Amount::kAny}},
@@ -369,7 +360,7 @@ constexpr Story kStories[] = {
      {FactKind::kOldTimestamp},
      {"topic message.timestamp.before.max.ms=604800000"},
      kOldTimestamps,
-     {kAppendTime, "topics.$topic.config.message.timestamp.before.max.ms=9223372036854775807"},
+     {kTimestamps},
      {.usual = seconds(30), .amount = Amount::kAny}},
     {Word::kRefused,
      ClientRole::kWriter,
@@ -378,7 +369,7 @@ constexpr Story kStories[] = {
      {FactKind::kFutureTimestamp},
      {"topic message.timestamp.after.max.ms=3600000"},
      kClockAhead,
-     {kAppendTime, "topics.$topic.config.message.timestamp.after.max.ms=9223372036854775807"},
+     {kTimestamps},
      {.usual = seconds(30),
       .advice = "check the clock of the producer, and the unit of its timestamps: milliseconds",
       .amount = Amount::kAny}},
@@ -389,7 +380,7 @@ constexpr Story kStories[] = {
      {FactKind::kDiskFull, FactKind::kWriteFails, FactKind::kBrokerEnds},
      {},
      kDisksFillUp,
-     {"topics.$topic.config.retention.bytes=2097152", kOneInSync},
+     {{kDiskFull}},
      {.advice = "retention.bytes applies to each partition: together they must fit on the disk"}},
     {Word::kStuck,
      ClientRole::kReader,
@@ -398,7 +389,7 @@ constexpr Story kStories[] = {
      {FactKind::kOneOffsetsCopy, FactKind::kCoordinatorLost},
      {"cluster offsets.topic.replication.factor=1"},
      kCoordinatorDies,
-     {kThreeOffsetsCopies},
+     {kOneOffsetsCopy},
      {.usual = seconds(90), .needed = 2}},
     {Word::kStuck,
      ClientRole::kWriter,
@@ -406,7 +397,7 @@ constexpr Story kStories[] = {
      {FactKind::kTooFewInSync, FactKind::kBrokerOut},
      {"topic min.insync.replicas=2", "writer acks=all"},
      kTwoDie,
-     {kOneInSync},
+     {{kTooFewInSync}},
      {.usual = seconds(120)}},
 
     {Word::kDuplicated,
@@ -415,14 +406,14 @@ constexpr Story kStories[] = {
      {FactKind::kPollsLate, FactKind::kCommitFails, FactKind::kMemberGone},
      {},
      kSlowWork,
-     {kFewerRecords, kLongerWork}},
+     {{kPollInterval}}},
     {Word::kDuplicated,
      ClientRole::kWriter,
      "Without idempotence, a batch is written twice if its response is lost.",
      {FactKind::kBrokenLink},
      {"writer enable.idempotence=false"},
      kLinksStall,
-     {kIdempotent}},
+     {{kRetried}}},
     {Word::kOutOfOrder,
      ClientRole::kWriter,
      "Without idempotence, a batch that is retried is written after later batches that were "
@@ -430,7 +421,7 @@ constexpr Story kStories[] = {
      {FactKind::kBrokenLink},
      {"writer enable.idempotence=false"},
      kLinksStall,
-     {kIdempotent, "clients.$writer.config.max.in.flight.requests.per.connection=1"}},
+     {{kRetried}}},
 
     {Word::kWentBack,
      ClientRole::kReader,
@@ -439,15 +430,14 @@ constexpr Story kStories[] = {
      {FactKind::kPollsLate, FactKind::kCommitFails, FactKind::kRebalances},
      {},
      kBacklog,
-     {"clients.$reader.config.max.poll.records=$few",
-      "clients.$reader.config.max.poll.interval.ms=1800000"}},
+     {{kPollInterval}}},
     {Word::kWentBack,
      ClientRole::kReader,
      "A member failed before it had committed the records that it had read.",
      {FactKind::kMemberGone},
      {},
      kReaderDies,
-     {"clients.$reader.config.auto.commit.interval.ms=500"},
+     {{kUncommitted, "auto.commit.interval.ms"}},
      {.usual = seconds(30)}},
     {Word::kWentBack,
      ClientRole::kReader,
@@ -456,7 +446,7 @@ constexpr Story kStories[] = {
      {FactKind::kReset, FactKind::kOffsetsExpire},
      {"reader auto.offset.reset=earliest"},
      kForgotten,
-     {kKeepOffsets},
+     {{kOffsetsExpired}},
      {.length = Length::kOffsets}},
     {Word::kWentBack,
      ClientRole::kReader,
@@ -465,7 +455,7 @@ constexpr Story kStories[] = {
      {FactKind::kNoOffset, FactKind::kOneOffsetsCopy},
      {"cluster offsets.topic.replication.factor=1", "reader auto.offset.reset=earliest"},
      kOffsetsGo,
-     {kThreeOffsetsCopies},
+     {kOneOffsetsCopy},
      {.needed = 2}},
     {Word::kSlow,
      ClientRole::kReader,
@@ -474,7 +464,7 @@ constexpr Story kStories[] = {
      {FactKind::kOpenTransaction},
      {"reader isolation.level=read_committed", "writer transaction.timeout.ms=900000"},
      kWriterGoes,
-     {"clients.$writer.config.transaction.timeout.ms=10000"},
+     {{kOpenTransaction}},
      {.length = Length::kTransaction,
       .advice = "a producer that restarts with the same transactional.id ends the transaction "
                 "immediately; `kafka-transactions.sh abort` ends it by hand"}},
@@ -485,7 +475,7 @@ constexpr Story kStories[] = {
      {FactKind::kMemberGone},
      {},
      kReaderDies,
-     {"clients.$reader.config.session.timeout.ms=10000"},
+     {{kDeadMember, "session.timeout.ms"}},
      {.usual = seconds(30)}},
     {Word::kSlow,
      ClientRole::kWriter,
@@ -493,7 +483,7 @@ constexpr Story kStories[] = {
      {FactKind::kBrokerOut},
      {},
      kLeaderDies,
-     {"cluster.config.broker.session.timeout.ms=3000"},
+     {kBrokerSession},
      {.usual = seconds(60)}},
     {Word::kSlow,
      ClientRole::kWriter,
@@ -502,7 +492,7 @@ constexpr Story kStories[] = {
      {FactKind::kPause},
      {},
      kStandsStill,
-     {"cluster.config.broker.session.timeout.ms=3000"},
+     {kBrokerSession},
      {.length = Length::kPause, .usual = seconds(20)}},
     {Word::kSlow,
      ClientRole::kWriter,
@@ -520,7 +510,7 @@ constexpr Story kStories[] = {
      {},
      R"({ "cluster": { "brokers": ["b1"], "config": { "offsets.topic.replication.factor": 3 } },
        "topics": { "$topic": { "replication": 1, "replicas": [["b1"]] } } })",
-     {"cluster.config.offsets.topic.replication.factor=1"},
+     {{kNoCoordinator, "offsets.topic.replication.factor"}},
      {.amount = Amount::kAny}},
     // Last, because an open transaction also explains why consumers wait.
     {Word::kRefused,
@@ -531,8 +521,7 @@ constexpr Story kStories[] = {
      {FactKind::kTimedOut},
      {"writer transaction.timeout.ms=900000"},
      kAwayInTransaction,
-     {"clients.$writer.config.transaction.timeout.ms=$twice & "
-      "cluster.config.transaction.max.timeout.ms=$twice"},
+     {{kDenied, "transaction.timeout.ms"}},
      {.length = Length::kTransaction,
       .advice = "transaction.timeout.ms must be longer than the longest outage of the program, and "
                 "transaction.max.timeout.ms of the brokers at least as long",
@@ -594,7 +583,7 @@ std::span<const Unsimulated> unsimulated() { return kBeyond; }
 Story swarm_of(Word word) {
   const auto like = std::ranges::find(kStories, word, &Story::word);
   return {word,   like->felt_by, "Several things went wrong at the same time:", {}, {},
-          kDrawn, like->remedies};
+          kDrawn, like->causes};
 }
 
 }  // namespace faultline::incident

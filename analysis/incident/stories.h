@@ -52,6 +52,11 @@ enum class Amount : uint8_t {
 // Which client notices a symptom.
 enum class ClientRole : uint8_t { kWriter, kReader };
 
+struct KnownCause {
+  check::Cause::Kind kind = check::Cause::kUnexplained;
+  std::string_view setting{};
+};
+
 struct Story {
   symptom::Word word;
   ClientRole felt_by;
@@ -62,8 +67,7 @@ struct Story {
   // JSON that is merged into the stage (stage.cc). Words that begin with $ are placeholders for
   // names and times.
   std::string_view play;
-  // Overrides as in `run --set`, each tried by itself; " & " joins two that belong together.
-  SmallList<std::string_view> remedies;
+  SmallList<KnownCause> causes;  // they lead to its remedies: see scenarios/harness/repair
 
   struct More {
     Length length = Length::kUsual;

@@ -8,9 +8,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/harness/repair/remedies.h"
+
 namespace faultline::review {
 
 namespace {
+
+using check::Cause;
 
 constexpr const char* kMinInSync = "min.insync.replicas";
 constexpr const char* kOffsetCopies = "offsets.topic.replication.factor";
@@ -167,6 +171,17 @@ class Candidates {
     Sample copy = sample_;
     if (settings(copy).contains(name) && std::stoi(settings(copy)[name].text) > 2)
       change(name, "2", settings);
+  }
+
+  // Adds each setting that the table of remedies changes by itself for this cause, if `owner` has
+  // it. A review takes back what the files have changed, so it lowers a timeout to its default.
+  void of_cause(check::Cause::Kind kind, std::string_view setting,
+                const std::function<Settings&(Sample&)>& owner) {
+    for (const scenarios::Remedy* const remedy : scenarios::remedies_for(kind, setting))
+      if (const scenarios::Change& first = remedy->changes.front();
+          first.setting == setting && first.move != scenarios::Change::kRaise &&
+          !remedy->weakens_durability)
+        return change(std::string(setting), std::string(first.text), owner);
   }
 
   // An empty text removes the setting.
@@ -337,14 +352,15 @@ std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& samp
   for (const char* name : {kMinInSync, kStateMinInSync})
     candidates.of_min_in_sync(name, of_brokers);
   for (const char* name : {"broker.session.timeout.ms", "replica.lag.time.max.ms"})
-    if (named.contains(name)) candidates.change(name, "", of_brokers);
+    if (named.contains(name)) candidates.of_cause(Cause::kFailover, name, of_brokers);
   const char* const timeout = "request.timeout.ms";
   if (named.contains(timeout))
-    candidates.change(timeout, "", [](Sample& each) -> Settings& { return each.consumer; });
+    candidates.of_cause(Cause::kClientWaits, timeout,
+                        [](Sample& each) -> Settings& { return each.consumer; });
   for (size_t i = 0; i < sample.producers.size(); ++i) {
     const auto of_producer = [=](Sample& each) -> Settings& { return each.producers[i]; };
-    candidates.change("acks", "all", of_producer);
-    if (named.contains(timeout)) candidates.change(timeout, "", of_producer);
+    candidates.of_cause(Cause::kLeaderOnly, "acks", of_producer);
+    if (named.contains(timeout)) candidates.of_cause(Cause::kClientWaits, timeout, of_producer);
   }
   candidates.of_storage();
   return candidates.all;
@@ -355,11 +371,12 @@ std::vector<Repair> repairs_for_two_steps(const Deployment& deployment, const Sa
   Candidates candidates(deployment, sample);
   const char* const unclean = "unclean.leader.election.enable";
   for (size_t i = 0; i < sample.producers.size(); ++i)
-    candidates.change("acks", "all", [=](Sample& each) -> Settings& { return each.producers[i]; });
+    candidates.of_cause(Cause::kLeaderOnly, "acks",
+                        [=](Sample& each) -> Settings& { return each.producers[i]; });
   for (const Subject subject : harmed) {
     const auto index = static_cast<size_t>(subject);
     candidates.of_second_copy(index);
-    candidates.change(unclean, "false", [=](Sample& each) -> Settings& {
+    candidates.of_cause(Cause::kUncleanElection, unclean, [=](Sample& each) -> Settings& {
       return each.kinds[index].config.contains(unclean) ? each.kinds[index].config : each.settings;
     });
   }

@@ -121,13 +121,14 @@ std::string run_json(const std::string& scenario, const scenarios::RunResult& re
               std::ranges::find(stalled, lines.end(), "PROMISES", &report::OutcomeLine::label),
               lines.end());
   return fmt::format(
-      R"({{"scenario":{},"seed":{},"fingerprint":"{}","events":{},"simulated_ns":{},"version":"{}","rules":"{}","lost":{},"harm":{},"outcome":{},"stalls":{},"load":{},"account":{},{}"report":{}}})"
+      R"({{"scenario":{},"seed":{},"fingerprint":"{}","events":{},"simulated_ns":{},"version":"{}","rules":"{}","lost":{},"harm":{},"harms":{},"outcome":{},"stalls":{},"load":{},"account":{},{}"report":{}}})"
       "\n",
       scenarios::json_quoted(scenario), result.seed, result.recorder->fingerprint().to_string(),
       result.recorder->event_count(), result.simulated.ns, this_version(), result.report.rules,
       result.report.harm().lost, check::harm_json(result.report.harm()),
-      report::outcome_json(lines), check::stalls_json(result.report.stalls),
-      check::load_json(result.report.load), check::account_json(result.report.account),
+      check::harms_json(result.report), report::outcome_json(lines),
+      check::stalls_json(result.report.stalls), check::load_json(result.report.load),
+      check::account_json(result.report.account),
       failed_requests_json(result) + changed_files_json(result.files) +
           (result.report.failover
                ? R"("failover":)" + check::failover_json(*result.report.failover) + ","

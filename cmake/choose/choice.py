@@ -18,6 +18,7 @@ TESTED_IN = {
     r"sim/guest/|scenarios/harness/guest/|analysis/real/drivers/": "applications/",
     r"model/(harm|load|stalls|state)/": "model/check/",
     r"tests/support/recount": "scenarios/drawn",
+    r"scenarios/harness/repair/": "analysis/cli/repairs_test analysis/cli/stalls_test",
     r"model/harm/": "analysis/cli/harm_test analysis/cli/balance_test scenarios/harness/run/harm_test",
     r"model/load/": "analysis/cli/traffic_test",
     r"model/stalls/": "analysis/cli/stalls_test",

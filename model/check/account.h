@@ -94,6 +94,7 @@ struct ClientAccount {
   uint64_t lost = 0;              // acked, but missing in the log although no retention deleted it
   uint64_t doubled = 0;           // extra copies in the log
   uint64_t lost_with_acks_0 = 0;  // of `lost`
+  EventId first_lost_with_acks_0 = 0;
   uint64_t doubled_idempotent = 0;  // of `doubled`
   uint64_t processed_twice = 0;     // see Harm for these three
   uint64_t aborted_but_read = 0;
@@ -114,6 +115,7 @@ struct ClientAccount {
   uint64_t read_again = 0;  // had been read before, by it or another member of its group
   uint64_t lag_max = 0;     // records behind the end of a partition
   Balance balance;
+  bool commits_by_timer = false;  // enable.auto.commit
 
   // Adds the counts of another account, and takes the greater of each time.
   void add(const ClientAccount& other);

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "model/harm/waits.h"
 
 namespace faultline::check {
@@ -107,6 +109,51 @@ void AccountKeeper::on(const Moment& moment, const PartitionDeleted& deleted) {
   if (end == 0) log_of(log).made_ns = moment.header.time_ns;
 }
 
+void AccountKeeper::on(const Moment&, const history::LogStartMoved& event) {
+  Cause cause{Cause::kRetention};
+  for (const std::string_view setting : {"retention.ms", "retention.bytes"})
+    if (event.reason == setting) cause.setting = setting;
+  cause.text = fmt::format("retention deleted them before they were read ({})", cause.setting);
+  if (event.reason == "DeleteRecords") {
+    cause.kind = cause.root = Cause::kDeleted;
+    cause.text = "DeleteRecords deleted them before they were read";
+  } else if (cause.setting.empty()) {
+    return;
+  }
+  add_cause({std::move(cause), 1, {}, {event.topic}}, evidence_);
+}
+
+void AccountKeeper::on(const Moment& moment, const history::OffsetExpired& event) {
+  add_cause({{.kind = Cause::kOffsetsExpired,
+              .text = fmt::format("the offsets of group {} had expired (offsets.retention.minutes)",
+                                  event.group),
+              .setting = "offsets.retention.minutes",
+              .proof = moment.header.id,
+              .subject = event.group},
+             1},
+            evidence_);
+}
+
+void AccountKeeper::on(const Moment& moment, const RecordsLost& event) {
+  if (event.partition.topic != kOffsetsTopic) return;
+  add_cause({{.kind = Cause::kOffsetsLost,
+              .text = "committed offsets had been lost (offsets.topic.replication.factor)",
+              .setting = "offsets.topic.replication.factor",
+              .proof = moment.header.id,
+              .subject = event.partition.topic},
+             1},
+            evidence_);
+}
+
+// The producer rejects these itself, whatever the topic permits.
+void AccountKeeper::on(const Moment& moment, const history::SendRefused& event) {
+  if (event.error != "MESSAGE_TOO_LARGE") return;
+  add_cause({{Cause::kDenied, event.error + " (max.request.size)", "max.request.size"},
+             1,
+             {cluster().node(moment.header.node).name}},
+            evidence_);
+}
+
 bool AccountKeeper::was_deleted_for_its_timestamp(const Send& send) const {
   if (!old_sends_.contains(send.invoked.header.id)) return false;
   const auto& expired = logs_[send.log].expired_unread;
@@ -194,7 +241,8 @@ void AccountKeeper::count_sends(const ClientHistory& history, const RecordCounts
     const bool is_acked = send.outcome == SendOutcome::kAcked;
     const Fate::Kind fate = is_acked ? records.fates.at(send.number) : Fate::kAbsent;
     own.lost += fate == Fate::kLost ? 1 : 0;
-    own.lost_with_acks_0 += fate == Fate::kLost && send.request.acks == 0 ? 1 : 0;
+    if (fate == Fate::kLost && send.request.acks == 0 && ++own.lost_with_acks_0 == 1)
+      own.first_lost_with_acks_0 = sent.id;
     own.not_read_back += fate == Fate::kUnseen || fate == Fate::kUnseenTail ? 1 : 0;
     if (own.type != ClientType::kApplication) continue;
     const auto id = client_ids_.find({sent.node, sent.entity});

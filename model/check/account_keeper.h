@@ -11,8 +11,10 @@
 #include <vector>
 
 #include "broker/base/indexed_map.h"
+#include "broker/history/commits.h"
 #include "broker/history/programs.h"
 #include "model/check/account.h"
+#include "model/check/harm_cause.h"
 #include "model/harm/results.h"
 #include "model/state/by_partition.h"
 #include "model/state/event_bus.h"
@@ -35,6 +37,12 @@ class AccountKeeper : public ClusterReader {
   void on(const Moment& moment, const TailRemoved& event);
   void on(const Moment& moment, const ByReader<history::ReadThrough>& event);
   void on(const Moment& moment, const PartitionDeleted& event);
+  void on(const Moment& moment, const history::LogStartMoved& event);
+  void on(const Moment& moment, const history::OffsetExpired& event);
+  void on(const Moment& moment, const RecordsLost& event);
+  void on(const Moment& moment, const history::SendRefused& event);
+
+  const HarmCauses& evidence() const { return evidence_; }  // see CheckReport
 
   // Marks further records as lost if the history of their log proves it. It never takes a loss
   // back.
@@ -72,6 +80,7 @@ class AccountKeeper : public ClusterReader {
                    Account& account) const;
   void count_order(const ClientHistory& history, Account& account) const;
 
+  HarmCauses evidence_;
   Account account_;
   IndexedMap<int32_t, uint32_t> by_node_;
   std::map<std::pair<int32_t, uint64_t>, std::string> client_ids_;  // by node and entity

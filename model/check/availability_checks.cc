@@ -175,7 +175,7 @@ void AvailabilityChecks::judge_elected(const Moment& moment, const TopicPartitio
                                fmt::format("node {} was elected and does not lead", leader));
   finding.since_ns = elected_ns;
   finding.events.insert(finding.events.begin(), partition.state.decided_by);
-  overdue(std::move(finding), Bound("broker.session.timeout.ms", session_ns_) + bounds().failover);
+  exceeds(std::move(finding), Bound("broker.session.timeout.ms", session_ns_) + bounds().failover);
   elected_ns = now_ns;  // reported once
 }
 
@@ -200,7 +200,7 @@ void AvailabilityChecks::judge_ends(const Moment& moment, const TopicPartition& 
                    fmt::format("node {} lacks records of node {} and is still in the in-sync set",
                                member, leader));
     finding.since_ns = lag.since_ns;
-    overdue(std::move(finding),
+    exceeds(std::move(finding),
             Bound("one and a half replica.lag.time.max.ms", lag_ns_ * 3 / 2) + bounds().failover);
     lag = next;  // reported once
   }
@@ -229,7 +229,7 @@ void AvailabilityChecks::judge_watermarks(const Moment& moment, const TopicParti
         fmt::format("its high watermark is {}, and that of node {} is {}", reached, leader,
                     next.goal));
     finding.since_ns = lag.since_ns;
-    overdue(std::move(finding), bounds().watermark);
+    exceeds(std::move(finding), bounds().watermark);
     lag = next;  // reported once
   }
 }
@@ -260,7 +260,7 @@ void AvailabilityChecks::on(const Moment& moment, const history::RunEnded& event
                                  "the leader, node {}, or with the controller, node {}",
                                  member, decided.leader, cluster().controller().node));
       finding.since_ns = since;
-      overdue(std::move(finding), bound, since + bound.ns() - moment.header.time_ns);
+      exceeds(std::move(finding), bound, since + bound.ns() - moment.header.time_ns);
     }
   }
 }
@@ -288,7 +288,7 @@ void AvailabilityChecks::judge_leaderless(const Moment& moment) {
                                    fmt::format("node {} can lead", member),
                                    "the partition has no working leader");
       finding.since_ns = since_ns;
-      overdue(std::move(finding),
+      exceeds(std::move(finding),
               Bound("broker.session.timeout.ms", session_ns_) + bounds().failover);
       return true;
     }

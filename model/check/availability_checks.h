@@ -90,8 +90,6 @@ class AvailabilityChecks final : public PropertyChecker {
   bool was_moved(const TopicPartition& id) const { return last_move_of(id) != nullptr; }
   bool was_moved_away(const TopicPartition& id, int32_t node) const;
 
-  bool waits_for_any_resource() const override { return false; }
-
   const int64_t session_ns_;
   const int64_t lag_ns_;
   const bool has_throttles_;

@@ -50,7 +50,7 @@ class DurabilityChecker final : public PropertyChecker {
                       .since_ns = slot.acked_ns,
                       .detected_ns = moment.header.time_ns,
                       .rule = RuleId("fsynced-record-kept"),
-                      .observed = "it is lost: " + loss.because,
+                      .observed = "it is lost: " + std::string(loss.because),
                       .events = {slot.broker_ack, moment.header.id}};
       if (loss.is_permitted) {
         permitted(std::move(finding), 1);

@@ -153,9 +153,6 @@ class LivenessChecker final : public PropertyChecker {
     }
   }
 
-  void on(const Moment&, const history::OperationAsked& event) {
-    is_locked_out_ |= event.what == history::OperationAsked::kLetCertificatesExpire;
-  }
   void on(const Moment& moment, const history::DiskDamaged& event) {
     if (event.why == "latent_sector_error") unreadable_.insert(moment.header.node);
   }
@@ -239,7 +236,7 @@ class LivenessChecker final : public PropertyChecker {
     count_check();
     const bool may_hang = std::ranges::any_of(
         unreadable_, [&](int32_t node) { return stopped_.contains(node); });  // see is_excused()
-    if (!excuses("damaged-disk", may_hang) && !excuses("error-demanded", is_locked_out_))
+    if (!excuses("damaged-disk", may_hang))
       report(asker.node,
              {.subject = {.name = "transactional.id " + asker.id},
               .since_ns = asker.since_ns,
@@ -354,7 +351,6 @@ class LivenessChecker final : public PropertyChecker {
   const PartitionHistory* last_acked_ = nullptr;
   std::map<TopicPartition, bool> read_;
   std::map<int32_t, int64_t> work_ns_;  // of its latest poll, by client
-  bool is_locked_out_ = false;          // certificates have expired
   std::map<int32_t, Waited> waited_;    // by client
 };
 

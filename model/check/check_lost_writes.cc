@@ -31,6 +31,7 @@ class LostWritesChecker final : public PropertyChecker {
     if (!unplaced_.empty() && unplaced_.back().send->resolved == moment.header.id)
       unplaced_.pop_back();
     count_check();
+    if (claim.slot != nullptr) claim.slot->writer = static_cast<uint16_t>(moment.header.node);
     if (claim.slot != nullptr && !claim.is_in_current_incarnation && !claim.is_second_copy)
       lost_already(moment, log, claim);
     if (last_acked_ == &log) return;
@@ -54,6 +55,7 @@ class LostWritesChecker final : public PropertyChecker {
       while (end < removed.end() && slot_at(end).is_client_acked &&
              judge_loss(removed.causes, end, slot_at(end)).because == loss.because)
         ++end;
+      for (Offset offset = from; offset < end; ++offset) count_loss(log, slot_at(offset), loss);
       report(moment, log, from, end, slot_at(from), loss);
       from = end;
     }
@@ -64,8 +66,11 @@ class LostWritesChecker final : public PropertyChecker {
     read_.insert(log.name());
     excuses("reader-gave-up", !reader.unanswered.empty());
     for (const Offset offset : unmet_acks(log, reader, event)) {
-      const LossJudgement loss{log.causes().damaged_from <= offset,
-                               "a reader of the whole log did not find it"};
+      const LossJudgement loss =
+          log.causes().damaged_from <= offset
+              ? judge_loss(log.causes(), offset, *log.slot_at(offset))
+              : LossJudgement{false, "a reader of the whole log did not find it"};
+      count_loss(log, *log.slot_at(offset), loss);
       report(moment, log, offset, offset + 1, *log.slot_at(offset), loss);
     }
     const bool has_read_all = event.start_offset == 0 && reader.contiguous_from == 0 &&
@@ -84,7 +89,10 @@ class LostWritesChecker final : public PropertyChecker {
         const Slot* slot = log->slot_at(offset);
         if (slot == nullptr || !slot->is_client_acked) continue;
         const LossJudgement loss{
-            true, "the disk was damaged, and nothing after the damage could be read"};
+            true,
+            "the disk was damaged, and nothing after the damage could be read (replication.factor)",
+            Cause::kCopiesLost, "replication.factor"};
+        count_loss(*log, *slot, loss);
         report(moment, *log, offset, offset + 1, *slot, loss);
       }
     }
@@ -129,6 +137,7 @@ class LostWritesChecker final : public PropertyChecker {
     const Removal* removed = log.removal_of(claim.offset, claim.slot);
     if (removed == nullptr) return;
     const LossJudgement loss = judge_loss(removed->causes, claim.offset, *claim.slot);
+    count_loss(log, *claim.slot, loss);
     const auto last = late_.find(log.name());
     if (last != late_.end() && last->second.end == claim.offset &&
         last->second.loss.because == loss.because) {
@@ -138,6 +147,19 @@ class LostWritesChecker final : public PropertyChecker {
     if (last != late_.end()) report(last->second);
     late_.insert_or_assign(
         log.name(), LateLoss{moment, &log, claim.offset, claim.offset + 1, *claim.slot, loss});
+  }
+
+  void count_loss(const PartitionHistory& log, const Slot& slot, const LossJudgement& loss) {
+    if (!loss.is_permitted) return;
+    const std::string& topic = log.name().topic;
+    const auto [place, is_new] =
+        places_.try_emplace({loss.because, slot.writer, topic}, causes().size());
+    if (is_new)
+      causes().push_back({{loss.cause, std::string(loss.because), loss.setting, loss.proof},
+                          0,
+                          {cluster().node(slot.writer).name},
+                          {topic}});
+    ++causes()[place->second].count;
   }
 
   void report(const LateLoss& late) {
@@ -155,7 +177,9 @@ class LostWritesChecker final : public PropertyChecker {
         .rule = RuleId("acked-record-kept"),
         .expected = count == 1 ? "" : fmt::format("the {} acked records are kept", count),
         .observed = fmt::format("{} lost: {}", count == 1 ? "it is" : "they are", loss.because),
-        .events = {}};
+        .events = {},
+        .cause = loss.cause,
+        .proof = loss.proof};
     if (first.client_ack != 0) finding.events.push_back(first.client_ack);
     finding.events.push_back(moment.header.id);
     if (loss.is_permitted) {
@@ -171,6 +195,8 @@ class LostWritesChecker final : public PropertyChecker {
   std::set<TopicPartition> shortened_;  // they have lost committed records
   std::vector<Unplaced> unplaced_;
   std::map<TopicPartition, LateLoss> late_;  // the latest of each log, not reported yet
+  // The place in causes(), by reason, client and topic.
+  std::map<std::tuple<std::string_view, int32_t, std::string>, size_t> places_;
 };
 
 }  // namespace

@@ -65,13 +65,15 @@ class PropertyChecker : public Checker {
     Finding& latest = result_.latest_in[finding.subject.partition.topic];
     latest = std::move(finding);
   }
-  // Returns false if the checker asks Reachability, which knows the places that were full.
-  virtual bool waits_for_any_resource() const { return true; }
+  HarmCauses& causes() { return result_.causes; }
   // For a promise of progress. If the bound ends `early_ns` from now, the run is too short to tell.
   void overdue(Finding finding, const Bound& bound, int64_t early_ns = 0) {
-    if (excuses("full-resource", waits_for_any_resource() &&
-                                     excused().was_full(finding.since_ns, finding.detected_ns)))
-      return;
+    if (!excuses("full-resource",
+                 excused().was_overloaded(finding.subject, finding.since_ns, finding.detected_ns)))
+      exceeds(std::move(finding), bound, early_ns);
+  }
+  // The same for a checker that asks Reachability, which knows the places that were full.
+  void exceeds(Finding finding, const Bound& bound, int64_t early_ns = 0) {
     if (is_too_short(early_ns)) return;
     finding.bound = bound.text();
     violated(std::move(finding));

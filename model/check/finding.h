@@ -14,6 +14,7 @@
 #include "broker/base/ids.h"
 #include "broker/env/probe.h"
 #include "model/check/exemptions.h"
+#include "model/check/harm_cause.h"
 #include "model/check/properties.h"
 #include "model/check/rules.h"
 #include "model/state/subject.h"
@@ -37,10 +38,12 @@ struct Finding {
   std::string rule{};       // what must hold: a RuleId, or words that never change
   std::string expected{};   // the rule with this run's numbers; if empty, see expectation()
   std::string observed{};
-  std::vector<EventId> events{};        // the evidence, oldest first
-  std::vector<Offset> compared_with{};  // other offsets involved
-  std::string error{};                  // the error that a client received
-  std::string bound{};                  // the one that was exceeded, with its terms
+  std::vector<EventId> events{};            // the evidence, oldest first
+  std::vector<Offset> compared_with{};      // other offsets involved
+  std::string error{};                      // the error that a client received
+  std::string bound{};                      // the one that was exceeded, with its terms
+  Cause::Kind cause = Cause::kUnexplained;  // of a permitted loss
+  EventId proof = 0;                        // the step of that cause; may be 0
 
   std::string expectation() const {
     return (expected.empty() ? std::string(sentence_of(rule)) : expected) +
@@ -69,6 +72,7 @@ struct PropertyResult {
   std::map<std::pair<int64_t, std::string>, Finding> samples{};
   int64_t too_short_ns = 0;  // how much longer the run must be to decide a case that is still open
   std::set<std::string> permissions{};  // what happened, and the setting by which Kafka permits it
+  HarmCauses causes{};                  // of lost records: one for each reason, client and topic
 };
 
 }  // namespace faultline::check

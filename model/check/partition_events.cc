@@ -35,15 +35,17 @@ void PartitionEvents::on(const Moment& moment, const Applied<history::LeaderBega
   const ReplicaHistory& copies = replicas_->partitions().at(state.name);
   const Offset parting = copies.parting_of(moment.header.node, state.led_before);
   log.replicated = &state;
-  log.on_copies_lost(copies.is_loss_permitted);
+  log.on_new_leader(copies);
   const Removal* const removed = log.on_cut(moment, std::min(event.end_offset, parting));
   if (removed != nullptr) bus_.publish(moment, TailRemoved{log, *removed});
   if (copies.has_lost) bus_.publish(moment, RecordsLost{log.name()});
 }
 
-void PartitionEvents::on(const Moment&, const history::PartitionDecided& event) {
-  if (has_unclean_elections_ && bus_.bounds().may_be_unclean(event.topic))
-    partitions_.at(event.topic, event.partition).on_election(event.is_unclean);
+void PartitionEvents::on(const Moment& moment, const history::PartitionDecided& event) {
+  if (!has_unclean_elections_ || !bus_.bounds().may_be_unclean(event.topic)) return;
+  const bool is_other = event.leader != bus_.cluster().at(event).leader().node;
+  partitions_.at(event.topic, event.partition)
+      .on_election(event.is_unclean, is_other ? moment.header.id : 0);
 }
 
 }  // namespace faultline::check

@@ -261,6 +261,9 @@ void ReplicaChecks::on(const Moment& moment, const Applied<history::LeaderBegan>
       partition.doubted().contains(node) && (!partition.has_new_disk(node) || was_only_candidate);
   partition.is_loss_permitted =
       doubted >= copies && !partition.damaged().empty() && (is_in_doubt || is_nowhere);
+  partition.damaged_count = static_cast<int32_t>(partition.damaged().size());
+  partition.are_disks_lost = std::ranges::all_of(
+      partition.damaged(), [&](int32_t each) { return partition.has_new_disk(each); });
   partition.trust(node);  // the log of the new leader defines what is committed
   const bool is_unclean = has_unclean_elections_ && bounds().may_be_unclean(event.topic) &&
                           partition.state.decided.is_unclean;

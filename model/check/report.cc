@@ -123,6 +123,12 @@ std::string report_text(const CheckReport& report) {
   return text;
 }
 
+const Advice& CheckReport::advice_for(const HarmKind& kind) const {
+  static const Advice kNone;
+  const auto found = advice.find(kind.key);
+  return found == advice.end() ? kNone : found->second;
+}
+
 std::string report_json(const CheckReport& report) {
   std::string json = "{";
   append_pair(json, "verdict", to_string(report.verdict));

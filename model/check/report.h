@@ -25,6 +25,8 @@ struct CheckReport {
   std::vector<PropertyResult> properties;
   Account account;            // of the clients that the options name
   std::vector<Stall> stalls;  // the longest first
+  HarmCauses evidence;        // deletions, lost offsets and the like: possible causes of harm
+  std::map<std::string_view, Advice> advice;  // by HarmKind::key
   Timeline timeline;
   Load load;
   std::optional<Failover> failover;
@@ -50,6 +52,7 @@ struct CheckReport {
   }
   const PropertyResult* property(std::string_view id) const;
   Harm harm() const;  // of all clients
+  const Advice& advice_for(const HarmKind& kind) const;
   // Returns whether records or clients were harmed, or had to wait, or the settings permitted harm.
   bool has_harm() const;
 };

@@ -33,6 +33,7 @@ void add_result(PropertyResult result, std::vector<PropertyResult>& results) {
   known->samples.merge(result.samples);
   known->too_short_ns = std::max(known->too_short_ns, result.too_short_ns);
   known->permissions.merge(result.permissions);
+  std::ranges::move(result.causes, std::back_inserter(known->causes));
   std::ranges::move(result.findings, std::back_inserter(known->findings));
   if (known->violations > 0)
     known->verdict = Verdict::kViolated;
@@ -76,6 +77,9 @@ CheckSuite::CheckSuite(const Options& options)
   causes_ = subscribed<ClusterCauses>(bus_, options_.setup, reach_, *catch_ups_, *bottlenecks_);
   client_causes_ = subscribed<ClientCauses>(bus_, options_.setup, *causes_, reach_, transactions_);
   stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *waits_, *client_causes_);
+  bus_.excused().was_overloaded = [this](const Subject& subject, int64_t from_ns, int64_t to_ns) {
+    return stalls_->was_overloaded(subject, from_ns, to_ns);
+  };
   tasks_ = subscribed<TaskStalls>(bus_, options_.setup);
   make_checkers();
   account_ = subscribed<AccountKeeper>(bus_, options.clients);
@@ -190,6 +194,10 @@ void CheckSuite::measure(CheckReport& report) const {
       {std::move(reads), std::move(balances.clients), results_->count(records, wanted)});
   std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
   for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
+  for (size_t i = 0; i < options_.clients.size(); ++i)
+    report.account[i].commits_by_timer =
+        options_.setup.clients.at(options_.clients[i].node).commit_interval_ns > 0;
+  report.evidence = account_->evidence();
   report.lag_max_ns = waits.lag_max_ns;
   report.stalls = stalls_->explain(waits);
   tasks_->add_to(report.stalls);
@@ -256,7 +264,7 @@ Load CheckSuite::load() const {
     const auto full = bottlenecks_->worst(each.from_ns, each.from_ns + each.length_ns, relevance);
     const int64_t full_ns = full ? full->full_ns : 0;
     each.limited_by = full && full_ns >= each.length_ns / 10
-                          ? full->text() + " was full for " + length_text(full_ns)
+                          ? full->state_text() + " for " + length_text(full_ns)
                           : "no resource was full for long";
     if (full_ns >= each.length_ns / 2) continue;
     each.limited_by += each.reason == CatchUp::kReassigned && options_.neglect.has_throttles

@@ -17,6 +17,8 @@ bool Balance::is_even() const {
 }
 
 void Balance::add(const Balance& other) {
+  skipped_by = std::max(skipped_by, other.skipped_by);
+  rewound_by = std::max(rewound_by, other.rewound_by);
   for (const auto count : {&Balance::owed, &Balance::once, &Balance::several})
     this->*count += other.*count;
   for (size_t i = 0; i < unfinished.size(); ++i) unfinished[i] += other.unfinished[i];

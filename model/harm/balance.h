@@ -43,6 +43,9 @@ struct Balance {
   // The first missed record of some partition; the offset is -1 if none was missed.
   TopicPartition missed_in{};
   Offset missed_at = -1;
+  // The steps at which auto.offset.reset passed over records, or went back to finished ones; or 0.
+  uint64_t skipped_by = 0;
+  uint64_t rewound_by = 0;
 };
 
 std::string balance_json(const Balance& balance);

@@ -79,6 +79,7 @@ class BalanceCount {
     const uint32_t finishes = reader_.finishes_of(receipt);
     if (finishes == 0) return false;
     ++(finishes == 1 ? balance.once : balance.several);
+    if (finishes > 1) balance.rewound_by = std::max(balance.rewound_by, progress_.rewound_by);
     note_age(record, receipt.time_ns);
     return true;
   }
@@ -86,6 +87,8 @@ class BalanceCount {
   void leave(const WantedRecord& record, Balance::Reason reason) {
     Balance& balance = all_.clients[node_];
     ++balance.unfinished[reason];
+    if (reason == Balance::kSkipped)
+      balance.skipped_by = std::max(balance.skipped_by, progress_.skipped_by);
     if (reason < Balance::kSkipped ||
         (balance.missed_at >= 0 &&
          (balance.missed_at < record.offset || balance.missed_in != progress_.log->name)))

@@ -28,6 +28,9 @@ struct Harm {
   bool operator==(const Harm&) const = default;
 };
 
+// How bad a harm is; the worst comes first.
+enum class Rank : uint8_t { kLoss, kDuplicate, kFailure, kStall, kMild };
+
 struct HarmKind {
   struct Limit {
     std::string_view key;      // in `expect`; kinds with the same key are added up
@@ -37,6 +40,7 @@ struct HarmKind {
   };
 
   std::string text(std::string_view amount) const;  // "3 records stored again"
+  constexpr bool is_mild() const { return rank == Rank::kMild; }
 
   uint64_t Harm::* count;
   std::string_view key;    // in JSON
@@ -45,51 +49,51 @@ struct HarmKind {
   std::string_view rest;
   Limit limit;
   std::string_view symptom;
-  std::string_view figure;      // its row in `compare`
-  std::string_view effect;      // continues "4 of 15 runs"
+  std::string_view figure;  // its row in `compare`
+  std::string_view effect;  // continues "4 of 15 runs"
+  Rank rank;
   std::string_view property{};  // the id of the checker that may know the cause
-  bool is_mild = false;         // a stall is worse
 };
 
-// The worst come first. Result files store figures by position, so add new kinds at the end.
+// Result files store figures by position, so add new kinds at the end.
 // clang-format off
 inline constexpr std::array kHarmKinds = {
     HarmKind{&Harm::lost, "lost", "LOST", "record", "acknowledged, but missing",
              {"lost_max", "losses-within-limit", "producers", "lost"},
-             "lost", "lost", "lose records", "H2"},
+             "lost", "lost", "lose records", Rank::kLoss, "H2"},
     HarmKind{&Harm::refused, "refused", "REFUSED", "record", "failed or in doubt",
              {"refused_max", "refusals-within-limit", "producers", "refused or in doubt"},
-             "refused", "refused", "fail to send records"},
+             "refused", "refused", "fail to send records", Rank::kFailure},
     HarmKind{&Harm::doubled, "doubled", "DOUBLED", "record", "stored again",
              {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},
-             "duplicated", "doubled", "write records twice", "H3"},
+             "duplicated", "doubled", "write records twice", Rank::kDuplicate, "H3"},
     HarmKind{&Harm::processed_twice, "processed_twice", "REPEATED", "input", "with more than one committed result",
              {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},
-             "duplicated", "processed twice", "repeat results", "T3"},
+             "duplicated", "processed twice", "repeat results", Rank::kDuplicate, "T3"},
     HarmKind{&Harm::dropped, "dropped", "DROPPED", "input", "without a result",
              {"dropped_max", "drops-within-limit", "inputs", "dropped"},
-             "dropped", "dropped", "drop inputs"},
+             "dropped", "dropped", "drop inputs", Rank::kLoss},
     HarmKind{&Harm::aborted_but_read, "aborted_but_read", "ABORTED", "aborted record", "read as committed",
              {"aborted_read_max", "aborted-within-limit", "consumers", "read as committed"},
-             "aborted", "aborted but read", "deliver aborted records", "T1"},
+             "aborted", "aborted but read", "deliver aborted records", Rank::kDuplicate, "T1"},
     HarmKind{&Harm::never_processed, "never_processed", "UNREAD", "record", "never processed",
              {"skipped_max", "skipped-within-limit", "consumers", "skipped or left unprocessed"},
-             "unread", "never processed", "leave records unprocessed", "Sg4"},
+             "unread", "never processed", "leave records unprocessed", Rank::kLoss, "Sg4"},
     HarmKind{&Harm::clients_ended, "clients_ended", "ENDED", "client", "with an error",
              {"ended_max", "ends-within-limit", "clients", "ended by an error"},
-             "ended", "ended", "end a client"},
+             "ended", "ended", "end a client", Rank::kFailure},
     HarmKind{&Harm::not_read_back, "not_read_back", "UNCHECKED", "acknowledged record", "that could not be read back",
              {"unchecked_max", "unchecked-within-limit", "producers", "out of reach at the end"},
-             "unchecked", "unchecked", "leave records unchecked", "L1"},
+             "unchecked", "unchecked", "leave records unchecked", Rank::kFailure, "L1"},
     HarmKind{&Harm::unsent, "unsent", "UNSENT", "record", "due, but never sent",
              {"unsent_max", "unsent-within-limit", "producers", "due, but never sent"},
-             "unsent", "unsent", "leave records unsent", "", true},
+             "unsent", "unsent", "leave records unsent", Rank::kMild},
     HarmKind{&Harm::finished_again, "finished_again", "REREAD", "record", "processed more than once",
              {"read_twice_max", "read-twice-within-limit", "consumers", "read twice"},
-             "went back", "finished again", "process records again", "", true},
+             "went back", "finished again", "process records again", Rank::kMild},
     HarmKind{&Harm::out_of_order, "out_of_order", "REORDERED", "record", "stored behind a later one",
              {"out_of_order_max", "order-within-limit", "producers", "stored out of order"},
-             "out of order", "out of order", "reorder records", "H4", true},
+             "out of order", "out of order", "reorder records", Rank::kMild, "H4"},
 };
 // clang-format on
 static_assert(sizeof(Harm) == kHarmKinds.size() * sizeof(uint64_t), "each count needs a row");

@@ -155,6 +155,10 @@ void Receipts::on(const Moment& moment, const history::PositionReset& event) {
                          : now_ns - began_ns > kStartsWithinNs ? began_ns
                                                                : now_ns + kStartsWithinNs;
   }
+  if (event.reason == "auto.offset.reset" &&
+      (progress->position >= 0 || now_ns - began_ns > kStartsWithinNs))
+    (event.offset < progress->position ? progress->rewound_by : progress->skipped_by) =
+        moment.header.id;
   if (std::exchange(progress->resumed, event.offset) != event.offset) progress->returns = 0;
   if (progress->position > event.offset) ++progress->returns;
   progress->position = event.offset;

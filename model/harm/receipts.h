@@ -79,8 +79,10 @@ class Receipts {
     // The party is not owed the records below `begin` that were acked by `begun_ns`.
     Offset begin = 0;
     int64_t begun_ns = 0;
-    Offset resumed = -1;   // where its position was last set
-    uint32_t returns = 0;  // how often in a row it went back there without a commit beyond it
+    Offset resumed = -1;     // where its position was last set
+    uint32_t returns = 0;    // how often in a row it went back there without a commit beyond it
+    EventId skipped_by = 0;  // see Balance
+    EventId rewound_by = 0;
     Offset committed = -1;
     int64_t committed_ns = 0;  // when `committed` last grew
     // With Finish::kCommit: the ascending offsets that the next commit finishes. All are at least

@@ -175,6 +175,23 @@ std::optional<Bottleneck> Bottlenecks::worst(int64_t from_ns, int64_t to_ns,
   return worst == nullptr ? std::nullopt : std::optional(describe(*worst, from_ns, to_ns));
 }
 
+int64_t Bottlenecks::any_full_ns(int64_t from_ns, int64_t to_ns, const Relevance& relevance) const {
+  std::vector<std::pair<int64_t, int64_t>> times;
+  for (const auto& [key, resource] : resources_) {
+    const auto& [machine, name, peer] = key;
+    if (name == history::ResourceUsed::kSpace || relevance(machine, peer) == 0) continue;
+    for (const Span& span : resource.spans)
+      if (span.to_ns > from_ns) times.emplace_back(span.from_ns, std::min(span.to_ns, to_ns));
+  }
+  std::ranges::sort(times);
+  int64_t full_ns = 0;
+  for (const auto& [begin_ns, end_ns] : times) {
+    full_ns += std::max<int64_t>(0, end_ns - std::max(begin_ns, from_ns));
+    from_ns = std::max(from_ns, end_ns);
+  }
+  return full_ns;
+}
+
 int64_t Bottlenecks::exhausted_capacity(int32_t node, int64_t since_ns) const {
   const auto found = resources_.find({node, std::string(ResourceUsed::kSpace), 0});
   const bool is_full = found != resources_.end() && found->second.spans.back().to_ns >= since_ns;

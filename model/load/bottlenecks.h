@@ -33,6 +33,8 @@ class Bottlenecks : public ClusterReader {
   // Returns the resource that was full for the longest part of this time, weighted by its
   // relevance. Leaves out the space of disks.
   std::optional<Bottleneck> worst(int64_t from_ns, int64_t to_ns, const Relevance& relevance) const;
+  // Returns the part of this time in which any relevant resource was full, likewise.
+  int64_t any_full_ns(int64_t from_ns, int64_t to_ns, const Relevance& relevance) const;
   // Returns the capacity of a node's disk if it has had no space left since this time, otherwise 0.
   int64_t exhausted_capacity(int32_t node, int64_t since_ns) const;
 

@@ -75,6 +75,11 @@ std::string bytes_text(int64_t bytes) {
   return fmt::format("{:.3g} {}", value, kUnits[unit]);
 }
 
+// To an operator, a full disk is one without space.
+std::string Bottleneck::state_text() const {
+  return text() + (resource == history::ResourceUsed::kDisk ? " was saturated" : " was full");
+}
+
 std::string Bottleneck::text() const {
   using Use = history::ResourceUsed;
   const std::string size = bytes_text(limit);

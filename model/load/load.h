@@ -32,6 +32,7 @@ struct Bottleneck {
   };
 
   std::string text() const;        // "the disk of b5 (125 MB/s)"
+  std::string state_text() const;  // the same with "was full" or "was saturated"
   std::string users_text() const;  // "the copy of orders to b4 (80%) and replication (15%)"
 
   std::string resource;  // as in history::ResourceUsed

@@ -59,6 +59,9 @@ void name_site(const std::string& site, CheckReport& report) {
     for (const auto& [each, stuck] : std::exchange(stall.stuck, {}))
       stall.stuck[{prefix + each.topic, each.partition}] = stuck;
   }
+  for (HarmCause& each : report.evidence)
+    for (const std::string& topic : std::exchange(each.topics, {}))
+      each.topics.insert(prefix + topic);
   for (ClientAccount& client : report.account) {
     for (AccountPart& part : client.parts) part.topic.insert(0, prefix);
     client.balance.missed_in.topic.insert(0, prefix);
@@ -83,6 +86,8 @@ void merge_reports(CheckReport other, CheckReport& report) {
     else
       merge_accounts(client, *known);
   }
+  append_all(other.evidence, report.evidence);
+  report.advice.merge(other.advice);
   append_all(other.stalls, report.stalls);
   report.stalls = merge_stalls(std::move(report.stalls));
   merge_timelines(other.timeline, report.timeline);

@@ -39,19 +39,22 @@ int64_t ClientCauses::value_ns(int32_t node, std::string_view meaning, int64_t k
 Cause ClientCauses::with_setting(Cause cause, int32_t node, std::string_view meaning,
                                  int64_t known_ns) const {
   const Library* const library = library_of(node);
+  cause.subject = setup_.clients.at(node).name;
   cause.setting = library == nullptr ? std::string_view() : library->name_of(meaning);
-  const int64_t ns = value_ns(node, meaning, known_ns);
-  cause.text +=
-      fmt::format("for {}", cause.setting.empty() ? "a timeout of its library" : cause.setting);
-  if (ns > 0)
-    cause.text += fmt::format(" ({}{})", length_text(ns), known_ns > 0 ? "" : " by default");
-  return cause;
+  const std::string words =
+      fmt::format(" for {}", cause.setting.empty() ? "a timeout of its library" : cause.setting);
+  const char* const comma = cause.kind == Cause::kClientWaits ? "," : "";
+  // A program may have another value than its library's default.
+  Cause timed = std::move(cause).with_timer(comma + words, value_ns(node, meaning, known_ns),
+                                            known_ns > 0 ? "" : " by default");
+  if (known_ns <= 0) timed.timer_ns = 0;
+  return timed;
 }
 
 Cause ClientCauses::client_waits(int32_t node, std::string_view what, std::string_view meaning,
                                  int64_t known_ns) const {
   return with_setting(
-      {Cause::kClientWaits, fmt::format("{} waited for {}, ", setup_.clients.at(node).name, what)},
+      {Cause::kClientWaits, fmt::format("{} waited for {}", setup_.clients.at(node).name, what)},
       node, meaning, known_ns);
 }
 
@@ -141,13 +144,55 @@ void ClientCauses::on(const Moment& moment, const history::IdentityWanted& event
   members_[moment.header.node].transactional_id = event.id;
 }
 
+void ClientCauses::on(const Moment& moment, const history::IdentityGiven& event) {
+  members_[moment.header.node].producer = event.producer_id;
+}
+
 void ClientCauses::on(const Moment& moment, const history::FetchSent&) {
   Member& member = members_[moment.header.node];
   member.is_running = member.has_position = true;
 }
 
 void ClientCauses::deny(const EventHeader& event, int32_t client, std::string text) {
-  denials_[client] = {event.time_ns, {Cause::kDenied, std::move(text), {}, event.id}};
+  Cause cause{Cause::kDenied, std::move(text), {}, event.id};
+  for (const auto& [word, lockout] : lockouts_) {
+    if (!cause.setting.empty() || !cause.text.contains(word)) continue;
+    const std::string effect = std::exchange(cause, lockout).text;
+    cause.text += ", so " + effect;
+  }
+  denials_[client] = {event.time_ns, std::move(cause)};
+}
+
+void ClientCauses::on(const Moment& moment, const history::OperationAsked& event) {
+  using Asked = history::OperationAsked;
+  const auto note = [&](std::initializer_list<std::string_view> words, const std::string& text,
+                        std::string_view setting, std::string subject) {
+    for (const std::string_view word : words)
+      lockouts_[word] = {.kind = Cause::kDenied,
+                         .text = text,
+                         .setting = setting,
+                         .proof = moment.header.id,
+                         .subject = subject};
+  };
+  // The detail begins with "of user shop".
+  const std::string user = event.detail.substr(0, event.detail.find_first_of(":,"));
+  const std::string name = user.substr(user.find(' ') + 1);
+  if (event.what == Asked::kLetCertificatesExpire)
+    note({"certificate"}, "the certificates of the brokers had expired",
+         "security.certificates.valid", "the brokers");
+  else if (event.what == Asked::kRemoveRights)
+    note({"AUTHORIZATION", " may not "}, "the permissions " + user + " had been revoked",
+         "security.users.NAME.rights_end", name);
+  else if (event.what == Asked::kChangePassword)
+    note({"AUTHENTICATION", "login of `"}, "the password " + user + " had been changed",
+         "security.users.NAME.clients_follow", name);
+}
+
+bool ClientCauses::is_named(int32_t node, const std::string& name) const {
+  const ClientSetup& setup = setup_.clients.at(node);
+  return name == setup.name || name == "group " + setup.group ||
+         name == "group " + member(node).group ||
+         name == "transactional.id " + member(node).transactional_id;
 }
 
 void ClientCauses::miss(const EventHeader& event, const std::string& topic,
@@ -178,9 +223,9 @@ Cause ClientCauses::of_writes(const Waiting& waiting) const {
   const std::string& id = member(client).transactional_id;
   if (!id.empty())
     if (Cause cause = causes_.of_coordinator(kTransactionsTopic, id, client)) return cause;
-  // A producer with a backlog has always just got an ack, so a short linger.ms explains nothing.
-  if (waiting.partition != nullptr && setup.linger_ns >= kSecondNs / 2 &&
-      now_ns_ - waiting.since_ns <= setup.linger_ns)
+  // A timer explains no more than its own length.
+  if (waiting.partition != nullptr &&
+      std::max(waiting.age_ns, now_ns_ - waiting.since_ns) <= setup.linger_ns)
     return client_waits(client, "a fuller batch", "linger.ms", setup.linger_ns);
   Cause cause = of_connections(waiting, client);
   if (!cause && !id.empty()) cause = of_missing(kTransactionsTopic);
@@ -308,7 +353,7 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
     if (!is_silent && now_ns_ > each.missed_ns) continue;
     const ClientSetup& setup = setup_.clients.at(node);
     Cause cause{is_rebalancing ? Cause::kRebalance : Cause::kDeadMember,
-                fmt::format("{} {}, and {} ", setup.name,
+                fmt::format("{} {}, and {}", setup.name,
                             is_silent ? causes_.absence({node}) : "had ended without leaving",
                             is_rebalancing ? "the rebalance waited" : "kept its partitions"),
                 {},
@@ -318,8 +363,8 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
       return with_setting(std::move(cause), node, "session.timeout.ms", each.session_ns);
     cause.setting =
         each.is_streams ? "group.streams.session.timeout.ms" : "group.consumer.session.timeout.ms";
-    cause.text += fmt::format("for {} ({})", cause.setting, length_text(each.session_ns));
-    return cause;
+    const std::string words = fmt::format(" for {}", cause.setting);
+    return std::move(cause).with_timer(words, each.session_ns);
   }
   for (const int32_t node : waiting.clients)
     if (now_ns_ <= member(node).busy_until_ns)
@@ -350,6 +395,21 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
   return {};
 }
 
+Cause ClientCauses::of_transaction(const PartitionState& partition,
+                                   const LoggedTransaction& open) const {
+  std::string owner;
+  for (const auto& [node, each] : members_)
+    if (each.producer == open.producer) owner = cluster().node(node).name;
+  return {.kind = Cause::kOpenTransaction,
+          .text = fmt::format("a transaction{} was open at {}@{}, and read_committed waits for its "
+                              "end or for transaction.timeout.ms",
+                              owner.empty() ? "" : " of " + owner, partition.name.to_string(),
+                              open.first_offset),
+          .setting = "transaction.timeout.ms",
+          .proof = open.begun,
+          .subject = owner};
+}
+
 Cause ClientCauses::of_reader(const Waiting& waiting, int32_t reader) const {
   const ClientSetup& setup = setup_.clients.at(reader);
   const PartitionState& partition = *waiting.partition;
@@ -362,11 +422,7 @@ Cause ClientCauses::of_reader(const Waiting& waiting, int32_t reader) const {
   for (const LoggedTransaction& open :
        transactions_.open_at(std::max(partition.leader().node, 1), partition.name))
     if (member(reader).reads_committed && open.first_offset <= waiting.position)
-      return {Cause::kOpenTransaction,
-              fmt::format("a transaction was open at {}@{}, and read_committed waits for its end "
-                          "or for transaction.timeout.ms",
-                          partition.name.to_string(), open.first_offset),
-              "transaction.timeout.ms", open.begun};
+      return of_transaction(partition, open);
   if (setup.record_ns > 0 && now_ns_ <= member(reader).busy_until_ns)
     return {Cause::kSlowReader,
             fmt::format("{} was busy with earlier records, which take {} each", setup.name,
@@ -374,7 +430,7 @@ Cause ClientCauses::of_reader(const Waiting& waiting, int32_t reader) const {
             {},
             member(reader).worked,
             {reader}};
-  if (now_ns_ - waiting.since_ns <= setup.fetch_wait_ns)
+  if (std::max(waiting.age_ns, now_ns_ - waiting.since_ns) <= setup.fetch_wait_ns)
     return client_waits(reader, "fetch.min.bytes", "fetch.max.wait.ms", setup.fetch_wait_ns);
   for (const SeenFault& each : reach_.faults())
     if (each.node == setup_.remote_store && each.lasts())

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "broker/base/indexed_map.h"
+#include "broker/history/operations.h"
 #include "model/stalls/cluster_causes.h"
 #include "model/stalls/libraries.h"
 #include "model/state/open_transactions.h"
@@ -25,6 +26,7 @@ class ClientCauses : public ClusterReader {
     bool needs_copies;
     Offset position;  // of readers
     bool is_write;
+    int64_t age_ns = 0;  // of its oldest record
   };
 
   ClientCauses(const Setup& setup, const ClusterCauses& causes, const Reachability& reach,
@@ -44,7 +46,9 @@ class ClientCauses : public ClusterReader {
   void on(const Moment& moment, const history::ClientNamed& event);
   void on(const Moment& moment, const history::ReadsCommitted& event);
   void on(const Moment& moment, const history::IdentityWanted& event);
+  void on(const Moment& moment, const history::IdentityGiven& event);
   void on(const Moment& moment, const history::FetchSent& event);
+  void on(const Moment& moment, const history::OperationAsked& event);
   // Notes that a broker has rejected a login or a request of this client, or of an unknown one.
   void deny(const EventHeader& event, int32_t client, std::string text);
   // Notes that a broker has failed to create an internal topic.
@@ -53,6 +57,8 @@ class ClientCauses : public ClusterReader {
   Cause of_writes(const Waiting& waiting) const;
   Cause of_reads(const Waiting& waiting) const;
   Cause of_commits(const Waiting& waiting) const;
+  // Returns whether Subject::name means this client, its group, or its transactional.id.
+  bool is_named(int32_t node, const std::string& name) const;
   const ClusterCauses& of_cluster() const { return causes_; }
   int64_t unnoticed_until() const { return reach_.unnoticed_until(); }
 
@@ -60,6 +66,7 @@ class ClientCauses : public ClusterReader {
   struct Member {
     std::string group;
     std::string transactional_id;
+    ProducerId producer = -1;
     bool is_running = false;
     bool is_joining = false;
     bool has_epochs = false;    // group.protocol=consumer
@@ -92,6 +99,7 @@ class ClientCauses : public ClusterReader {
                               const std::string& key, int32_t client) const;
   Cause of_group(const Waiting& waiting, int32_t reader) const;
   Cause of_late_polls(const std::vector<int32_t>& clients) const;
+  Cause of_transaction(const PartitionState& partition, const LoggedTransaction& open) const;
   Cause of_reader(const Waiting& waiting, int32_t reader) const;
   Cause of_connections(const Waiting& waiting, int32_t client) const;
   Cause of_fault(const SeenFault& fault, const Waiting& waiting, int32_t client) const;
@@ -103,6 +111,7 @@ class ClientCauses : public ClusterReader {
   IndexedMap<int32_t, Member> members_;                   // all clients, by node
   std::map<int32_t, std::pair<int64_t, Cause>> denials_;  // the latest with its time, by client
   std::map<std::string, std::pair<int64_t, Cause>, std::less<>> missing_;  // the same, by topic
+  std::map<std::string_view, Cause> lockouts_;  // the latest of each kind, by a word of its errors
   int64_t now_ns_ = 0;
 };
 

@@ -225,11 +225,11 @@ Cause ClusterCauses::of_failover(const PartitionState& partition,
   });
   const bool lags = has_leader && (has_session || setup_.lag_ns * 3 / 2 < setup_.session_ns);
   const std::string_view setting = lags ? "replica.lag.time.max.ms" : "broker.session.timeout.ms";
-  return {Cause::kFailover,
-          fmt::format("{} {}, and the {} waited for {} ({})", names(missing), absence(missing),
-                      lags ? "leader" : "controllers", setting,
-                      length_text(lags ? setup_.lag_ns : setup_.session_ns)),
-          setting, cluster().node(missing.front()).since, missing};
+  return Cause{Cause::kFailover, fmt::format("{} {}", names(missing), absence(missing)), setting,
+               cluster().node(missing.front()).since, missing}
+      .with_timer(
+          fmt::format(", and the {} waited for {}", lags ? "leader" : "controllers", setting),
+          lags ? setup_.lag_ns : setup_.session_ns);
 }
 
 // See Partition.maybeIncrementLeaderHW() in Kafka.
@@ -257,12 +257,23 @@ Cause ClusterCauses::of_bottleneck(const Waits::Line& line, int64_t from_ns, int
       from_ns, to_ns,
       [&](int32_t machine, int32_t peer) { return std::min(relevance(machine), relevance(peer)); });
   if (!full) return {};
-  std::string text = full->text() + " was full";
+  std::string text = full->state_text();
   if (!full->users.empty()) text += ", with " + full->users_text();
   return {.kind = Cause::kBottleneck,
           .text = std::move(text),
           .length_ns = full->full_ns,
           .full = std::move(full)};
+}
+
+int64_t ClusterCauses::full_ns(const std::set<int32_t>& machines, int64_t from_ns,
+                               int64_t to_ns) const {
+  return bottlenecks_.any_full_ns(from_ns, to_ns, [&](int32_t machine, int32_t peer) {
+    return machines.contains(machine) && (peer == 0 || machines.contains(peer)) ? 1 : 0;
+  });
+}
+
+std::vector<int32_t> ClusterCauses::holders(const PartitionState& partition) const {
+  return catch_ups_.holders(partition);
 }
 
 Cause ClusterCauses::of_round_trips(const Waits::Line& line, int64_t now_ns) const {

@@ -49,6 +49,10 @@ class ClusterCauses : public ClusterReader {
   // Returns the full disk if that is why a broker of this cause, or of the partition, is missing.
   Cause root_of(Cause cause, const PartitionState* partition) const;
 
+  // Returns for how long, in this time, some resource of these machines was full.
+  int64_t full_ns(const std::set<int32_t>& machines, int64_t from_ns, int64_t to_ns) const;
+  std::vector<int32_t> holders(const PartitionState& partition) const;  // of its replicas
+
   bool is_away(int32_t node) const;  // down or paused
   bool is_starting(int32_t node) const { return starting_.contains(node); }
   std::string names(const std::vector<int32_t>& nodes) const;

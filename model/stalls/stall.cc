@@ -38,6 +38,25 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"site-failover", "move to the other site"},
     {"remote-store", "remote store"},
     {"stuck", "stuck consumer"},
+    {"no-acks", "producer asks for no ack"},
+    {"leader-only", "ack by the leader alone"},
+    {"unclean-election", "unclean leader election"},
+    {"single-copy", "ack with one in-sync replica"},
+    {"not-flushed", "ack before fsync"},
+    {"copies-lost", "all copies destroyed"},
+    {"retried", "retry without idempotence"},
+    {"at-least-once", "stream repeats its inputs"},
+    {"retention", "retention"},
+    {"deleted", "deletion by an operation"},
+    {"reset", "position reset"},
+    {"offsets-expired", "committed offsets expired"},
+    {"offsets-lost", "committed offsets lost"},
+    {"early-commit", "commit before the work"},
+    {"uncommitted", "work without a commit"},
+    {"given-up", "delivery limit of a queue"},
+    {"expired", "producer gives up"},
+    {"application", "behaviour of the application"},
+    {"broken-promise", "broken promise"},
 };
 static_assert(std::size(kCauseNames) == Cause::kKinds);
 
@@ -48,9 +67,7 @@ std::string json_of(std::string_view text) {
 }
 std::string json_of(const TopicPartition& partition) { return json_of(partition.to_string()); }
 std::string json_of(const Cause& cause) {
-  return fmt::format(R"({{"cause":"{}","ms":{},"because":{},"setting":"{}"}})",
-                     to_string(cause.kind), cause.length_ns / 1'000'000, json_of(cause.text),
-                     cause.setting);
+  return fmt::format(R"({{"ms":{},{}}})", cause.length_ns / 1'000'000, cause_members_json(cause));
 }
 std::string json_of(const std::pair<const TopicPartition, Stuck>& stuck) {
   return fmt::format(R"({{"partition":{},"offset":{},"fetches":{}}})", json_of(stuck.first),
@@ -68,8 +85,39 @@ std::string_view to_string(Activity activity) {
   constexpr std::string_view kNames[] = {"writes", "reads", "commits"};
   return kNames[static_cast<size_t>(activity)];
 }
-std::string_view to_string(Cause::Kind kind) { return kCauseNames[kind].first; }
-std::string_view title_of(Cause::Kind kind) { return kCauseNames[kind].second; }
+std::string_view to_string(Cause::Kind kind) {
+  return kCauseNames[static_cast<size_t>(kind)].first;
+}
+std::string_view title_of(Cause::Kind kind) {
+  return kCauseNames[static_cast<size_t>(kind)].second;
+}
+
+Cause Cause::with_timer(const std::string& words, int64_t timer, std::string_view remark) && {
+  const size_t before = text.size();
+  text += timer > 0 ? fmt::format("{} ({}{})", words, length_text(timer), remark) : words;
+  timer_ns = timer;
+  timer_words = text.size() - before;
+  return std::move(*this);
+}
+
+std::string cause_members_json(const Cause& cause) {
+  return fmt::format(R"("cause":"{}","because":{},"setting":"{}","subject":{})",
+                     to_string(cause.kind), json_of(cause.text), cause.setting,
+                     json_of(cause.subject));
+}
+
+std::string advice_members_json(const Advice& advice) {
+  std::string repairs;
+  for (const Repair& each : advice.candidates)
+    repairs += fmt::format(
+        R"({}{{"set":{},"words":{},"simulated":{},"best":{},"effect":{},"weakens_durability":{}}})",
+        repairs.empty() ? "" : ",", json_list(each.sets), json_of(each.words), !each.effect.empty(),
+        advice.state == Advice::kHelps && &each == advice.chosen(), json_of(each.effect),
+        each.weakens_durability);
+  const Repair* const chosen = advice.chosen();
+  return fmt::format(R"("try":{},"repairs":[{}])",
+                     chosen == nullptr ? "[]" : json_list(chosen->sets), repairs);
+}
 
 std::vector<Stall> merge_stalls(std::vector<Stall> stalls) {
   std::ranges::sort(stalls, [](const Stall& a, const Stall& b) {
@@ -113,12 +161,13 @@ std::string stalls_json(const std::vector<Stall>& stalls) {
     json += fmt::format(
         R"({}{{"what":"{}","from_ms":{},"ms":{},"cause":"{}","clients":{},"partitions":{},)"
         R"("total_ms":{},"until_faults_end":{},"until_run_ends":{},"refused":{},"in_doubt":{},)"
-        R"("causes":{},"try":{},"backlog":{},"to_ms":{},"stuck":{}}})",
+        R"("causes":{},{},"backlog":{},"to_ms":{},"stuck":{}}})",
         json.empty() ? "" : ",", to_string(each.activity), each.from_ns / 1'000'000,
         each.length_ns / 1'000'000, to_string(each.cause().kind), json_list(each.clients),
         json_list(each.partitions), each.total_ns / 1'000'000, each.outlasts_faults,
-        each.is_endless, each.refused, each.in_doubt, json_list(each.causes), json_list(each.sets),
-        each.is_backlog, each.to_ns() / 1'000'000, json_list(each.stuck));
+        each.is_endless, each.refused, each.in_doubt, json_list(each.causes),
+        advice_members_json(each.advice), each.is_backlog, each.to_ns() / 1'000'000,
+        json_list(each.stuck));
   return "[" + json + "]";
 }
 

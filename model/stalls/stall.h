@@ -14,46 +14,23 @@
 #include "broker/env/probe.h"
 #include "model/harm/wait.h"
 #include "model/load/load.h"
+#include "model/state/cause_kind.h"
 
 namespace faultline::check {
 
 std::string_view to_string(Activity activity);
 
 struct Cause {
-  // docs/outages.md has the proof of each.
-  enum Kind : uint8_t {
-    kUnexplained,
-    kUnreachable,
-    kDenied,
-    kNoQuorum,
-    kNoLeader,
-    kTooFewInSync,
-    kDisk,
-    kFailover,
-    kNoCoordinator,
-    kPollInterval,
-    kRebalance,
-    kDeadMember,
-    kOpenTransaction,
-    kSlowReader,
-    kReplacedLeader,
-    kClientWaits,
-    kCatchUp,
-    kBottleneck,
-    kDiskFull,
-    kRoundTrips,
-    kTaskUnassigned,
-    kTaskFailed,
-    kSiteFailover,
-    kRemoteStore,
-    kStuck,
-  };
-  static constexpr int kKinds = kStuck + 1;
+  using Kind = CauseKind;
+  using enum CauseKind;
+  static constexpr int kKinds = static_cast<int>(kBrokenPromise) + 1;
   explicit operator bool() const { return kind != kUnexplained; }
+  // Appends words that end with a timer, such as ", for linger.ms", and adds its length.
+  Cause with_timer(const std::string& words, int64_t timer, std::string_view remark = {}) &&;
 
   Kind kind = kUnexplained;
   std::string text{};          // continues "because"
-  std::string_view setting{};  // the one that decides how long it lasts; may be empty
+  std::string_view setting{};  // it permits the harm, or decides its length; may be empty
   EventId proof = 0;
   std::vector<int32_t> nodes{};      // those that are missing
   std::string topic{};               // whose replicas are the cause
@@ -61,9 +38,34 @@ struct Cause {
   Kind root = kind;                  // for kNoCoordinator: the cause in the coordinator's partition
   int64_t length_ns = 0;             // of a stall, how much it explains
   std::optional<Bottleneck> full{};  // for kBottleneck
+  int64_t timer_ns = 0;              // if the setting is a timer, its length,
+  size_t timer_words = 0;            // and the bytes at the end of the text that name it
+  std::string subject{};  // the client, group, topic or nodes concerned; empty: the whole cluster
 };
 std::string_view to_string(Cause::Kind kind);  // "no-quorum"
 std::string_view title_of(Cause::Kind kind);   // "no majority of controllers"
+
+// A change of settings that may prevent a harm or shorten a stall.
+struct Repair {
+  std::vector<std::string> sets{};  // values of --set; empty if the scenario has no such key
+  std::string words{};              // "three dedicated controllers"; may be empty
+  bool weakens_durability = false;
+  std::string effect{};  // what a simulation has shown; empty if there was none
+};
+
+// The repairs for one harm or stall; see scenarios/harness/repair.
+struct Advice {
+  enum State : uint8_t { kProposed, kHelps, kNoHelp };
+  // Returns the repair to print, or null. Only with kHelps has it been simulated.
+  const Repair* chosen() const {
+    return state == kNoHelp || candidates.empty() ? nullptr : &candidates[best];
+  }
+
+  std::vector<Repair> candidates{};  // the most likely first
+  State state = kProposed;
+  size_t best = 0;
+  std::string why_untested{};  // with kProposed; may be empty
+};
 
 struct Stall {
   int64_t to_ns() const { return std::max(drained_ns, from_ns + length_ns); }
@@ -81,10 +83,9 @@ struct Stall {
   bool is_endless = false;       // the clients were still waiting when they ended
   uint64_t refused = 0;          // records
   uint64_t in_doubt = 0;
-  int64_t refused_ns = INT64_MAX;   // when the first record was refused or became doubtful
-  std::vector<Cause> causes{};      // at least one; the longest first
-  std::string advice{};             // "three dedicated controllers"; may be empty
-  std::vector<std::string> sets{};  // that advice, as values of --set
+  int64_t refused_ns = INT64_MAX;  // when the first record was refused or became doubtful
+  std::vector<Cause> causes{};     // at least one; the longest first
+  Advice advice{};
   // Records still arrived, but late. `length_ns` is the greatest age of a waiting one.
   bool is_backlog = false;
   int64_t drained_ns = -1;  // the end of a backlog
@@ -94,6 +95,8 @@ struct Stall {
 // Merges the stalls of single clients and partitions that have the same cause at about the same
 // time. Returns the longest first.
 std::vector<Stall> merge_stalls(std::vector<Stall> stalls);
+std::string cause_members_json(const Cause& cause);     // "cause":"acks",...
+std::string advice_members_json(const Advice& advice);  // "try":[...],"repairs":[...]
 std::string stalls_json(const std::vector<Stall>& stalls);
 
 std::string length_text(int64_t ns);                           // "500 ms", "8.4 s", "123 s"

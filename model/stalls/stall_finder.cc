@@ -20,6 +20,10 @@ bool is_of_cluster(const Cause& cause) {
   return std::ranges::count(kOfCluster, cause.kind) > 0;
 }
 
+bool is_of_topic(const Cause& cause) {
+  return cause.root == Cause::kNoLeader || cause.root == Cause::kTooFewInSync;
+}
+
 // Returns the cause with the same text, which is added without a length if it is new.
 Cause& entry_of(const Cause& cause, std::vector<Cause>& causes) {
   const auto known = std::ranges::find(causes, cause.text, &Cause::text);
@@ -48,6 +52,31 @@ std::vector<Cause> main_causes(const std::vector<Cause>& all) {
   while (causes.size() > least && causes.back().length_ns < kStallMinNs) causes.pop_back();
   if (causes.size() > 1 && causes.back().length_ns < kSecondNs) causes.pop_back();
   return causes;
+}
+
+// A timer explains no more than its own length, each time it runs. Kafka looks at some of them only
+// twice in that time. What is left keeps the cause, but not its setting.
+void limit_timers(const std::map<Cause::Kind, int64_t>& runs, std::vector<Cause>& causes) {
+  std::vector<Cause> rests;
+  for (Cause& cause : causes) {
+    const int64_t most_ns = cause.timer_ns * 3 / 2 + kSecondNs;
+    if (cause.timer_ns == 0 || cause.length_ns <= most_ns) continue;
+    const int64_t times = std::min(runs.contains(cause.kind) ? runs.at(cause.kind) : 1,
+                                   cause.length_ns / cause.timer_ns);
+    if (cause.length_ns > times * most_ns) {
+      Cause& rest = rests.emplace_back(cause);
+      rest.text.resize(rest.text.size() - rest.timer_words);
+      rest.setting = {};
+      cause.length_ns = times * cause.timer_ns;
+      rest.length_ns -= cause.length_ns;
+    }
+    if (times > 1) cause.text += fmt::format(", {} times", times);
+  }
+  for (Cause& rest : rests) {
+    const auto shorter = std::ranges::find_if(
+        causes, [&](const Cause& each) { return each.length_ns < rest.length_ns; });
+    causes.insert(shorter, std::move(rest));
+  }
 }
 
 }  // namespace
@@ -86,11 +115,12 @@ void StallFinder::on(const Moment& moment, const TimePassed&) {
   for (const auto& [client, line] : oldest) {
     note_queue(*line, blocked.contains(client) ? blocked[client] : cause_of(*line), before_ns);
     // Its requests are answered quickly, so the old records wait behind full batches.
-    if (waits_.age_of(*line) >= kStallMinNs && now_ns_ - line->served_ns < kSecondNs)
-      bus_.publish(
-          moment,
-          HeldBack{
-              line->party->clients, {}, cluster().at(line->log->name), true, now_ns_ - before_ns});
+    if (waits_.age_of(*line) < kStallMinNs || now_ns_ - line->served_ns >= kSecondNs) continue;
+    busy_ns_[client].push_back(now_ns_);
+    bus_.publish(
+        moment,
+        HeldBack{
+            line->party->clients, {}, cluster().at(line->log->name), true, now_ns_ - before_ns});
   }
   // That a program has waited may show only when its library sends again.
   for (const size_t number : waits_.watched()) {
@@ -114,7 +144,8 @@ Cause StallFinder::cause_of(const Line& line) {
                                 line.since_ns >= 0 ? line.since_ns : line.served_ns,
                                 line.needs_copies,
                                 line.position,
-                                line.activity == Activity::kWrites};
+                                line.activity == Activity::kWrites,
+                                waits_.age_of(line)};
   Cause cause;
   if (line.activity == Activity::kReads) {
     waiting.needs_copies = line.position >= logs_[*partition].watermark;
@@ -141,10 +172,10 @@ void StallFinder::publish(const Moment& moment, const Line& line, const Cause& c
   const bool is_busy = cause.kind == Cause::kSlowReader || cause.setting == "max.poll.records";
   constexpr Cause::Kind kOfClients[] = {Cause::kClientWaits, Cause::kPollInterval,
                                         Cause::kDeadMember, Cause::kRebalance, Cause::kDenied};
-  // A cause without a setting has no longest duration, so it could hide a bug.
-  const bool is_bounded =
-      cause.kind == Cause::kReplacedLeader ||
-      (!cause.setting.empty() && std::ranges::count(kOfClients, cause.kind) > 0);
+  // A cause without a setting has no longest duration, so it could hide a bug. Nor has a lockout.
+  const bool is_bounded = cause.kind == Cause::kReplacedLeader ||
+                          (!cause.setting.empty() && !cause.setting.starts_with("security.") &&
+                           std::ranges::count(kOfClients, cause.kind) > 0);
   const std::vector<int32_t>& clients = line.party->clients;
   if (tail_ns_ >= 0 && is_of_cluster(cause))
     bus_.publish(moment, Recovering{clients, cause.text,
@@ -221,6 +252,7 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   std::vector<Cause> causes;
   int64_t left_ns = wait.length_ns;
   const bool is_backlog = wait.is_backlog();
+  std::map<Cause::Kind, int64_t> runs;  // of their timers
   const auto add_spans = [&](bool are_round_trips) {
     const auto past = pasts_.find(wait.line);
     if (past == pasts_.end()) return;
@@ -238,6 +270,7 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
       length_ns = std::min({length_ns, left_ns, is_backlog ? span.grown_ns : length_ns});
       entry_of(span.cause, causes).length_ns += length_ns;
       left_ns -= length_ns;
+      if (length_ns > 0) ++runs[span.cause.kind];
     }
   };
   add_spans(/*are_round_trips=*/false);
@@ -255,7 +288,17 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
                       .length_ns = std::exchange(left_ns, 0)});
   }
   if (left_ns > 0 || causes.empty()) causes.push_back({.length_ns = left_ns});
-  return main_causes(causes);
+  causes = main_causes(causes);
+  limit_timers(runs, causes);
+  for (Cause& each : causes) {
+    if (!each || !each.subject.empty()) continue;
+    each.subject = each.full             ? each.full->node
+                   : is_of_topic(each)   ? each.topic
+                   : !each.nodes.empty() ? causes_.of_cluster().names(each.nodes)
+                   : is_of_cluster(each) ? ""
+                                         : line.party->name;
+  }
+  return causes;
 }
 
 // Explains the rest of a wait: by other partitions of its producer, then by a full resource, and
@@ -352,13 +395,15 @@ std::map<std::string, int64_t> StallFinder::unseen_ns(const WaitCounts& counts) 
 // --- evidence ---
 
 // Other errors, such as timeouts, are only the result of a cause.
-void StallFinder::reject(const Moment& moment, std::string_view error) {
+void StallFinder::reject(const Moment& moment, std::string_view error,
+                         std::string_view size_limit) {
   for (const char* word : {"AUTH", "TOO_LARGE", "INVALID_", "FENCED", "UNKNOWN_TOPIC"})
     if (error.contains(word))
       causes_.deny(
           moment.header, moment.header.node,
-          fmt::format("its records were rejected: {}{}", error,
-                      error == "MESSAGE_TOO_LARGE" ? ", larger than max.message.bytes" : ""));
+          fmt::format(
+              "its records were rejected: {}{}", error,
+              error == "MESSAGE_TOO_LARGE" ? fmt::format(", larger than {}", size_limit) : ""));
 }
 
 void StallFinder::on(const Moment& moment, const history::BrokerAcked& event) {

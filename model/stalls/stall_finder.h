@@ -21,7 +21,9 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const TimePassed&);
   void on(const Moment& moment, const history::SendFailed& event) { reject(moment, event.error); }
   void on(const Moment& moment, const history::SendUnknown& event) { reject(moment, event.error); }
-  void on(const Moment& moment, const history::SendRefused& event) { reject(moment, event.error); }
+  void on(const Moment& moment, const history::SendRefused& event) {
+    reject(moment, event.error, "max.request.size");
+  }
   void on(const Moment& moment, const history::CommitAnswered& event);
   void on(const Moment& moment, const history::ShareReceived& event);
   void on(const Moment& moment, const history::ShareWorked& event);
@@ -40,6 +42,10 @@ class StallFinder : public ClusterReader {
   std::vector<Stall> explain(const WaitCounts& counts) const;
   // Describes a wait that began before this time and still lasts. Returns "" if there is none.
   std::string wait_since(int64_t time_ns) const;
+  // Returns whether a resource that the subject needs was full for a quarter of this wait, or its
+  // producer's own batches were. A short wait counts as 10 s, because a backlog outlasts its cause,
+  // and of a long one only the last minute counts.
+  bool was_overloaded(const Subject& subject, int64_t from_ns, int64_t to_ns) const;
   // Returns ClientAccount::unseen_ns, by client.
   std::map<std::string, int64_t> unseen_ns(const WaitCounts& counts) const;
   const std::vector<Timeline::Mark>& marks() const { return marks_; }
@@ -73,10 +79,14 @@ class StallFinder : public ClusterReader {
     std::vector<Cause> causes{};  // each with the time by which the age has grown meanwhile
   };
 
-  void reject(const Moment& moment, std::string_view error);
+  void reject(const Moment& moment, std::string_view error,
+              std::string_view size_limit = "max.message.bytes");
   // Returns whether the partition has none of the records for which a reader waits any more.
   bool waits_in_vain(const Line& line) const;
   const Line* queue_line(const std::string& group, const TopicPartition& partition) const;
+  // Returns the lines of the subject, or those of its partition that have waited since `from_ns`.
+  std::vector<const Line*> lines_of(const Subject& subject, int64_t from_ns) const;
+  std::set<int32_t> machines_of(const Subject& subject, int64_t from_ns) const;
   Cause cause_of(const Line& line);
   void publish(const Moment& moment, const Line& line, const Cause& cause, int64_t length_ns) const;
   void note(const Line& line, Cause cause, int64_t before_ns);
@@ -88,10 +98,11 @@ class StallFinder : public ClusterReader {
   const Setup& setup_;
   const Waits& waits_;
   ClientCauses& causes_;
-  std::map<size_t, Past> pasts_;                  // by line
-  std::map<int32_t, std::vector<Queue>> queues_;  // by client
-  mutable ByPartition<Log> logs_;                 // a look-up adds a missing entry
-  std::map<std::string, int64_t> locks_ns_;       // by queue
+  std::map<size_t, Past> pasts_;                     // by line
+  std::map<int32_t, std::vector<Queue>> queues_;     // by client
+  std::map<int32_t, std::vector<int64_t>> busy_ns_;  // by client: when its own batches held it back
+  mutable ByPartition<Log> logs_;                    // a look-up adds a missing entry
+  std::map<std::string, int64_t> locks_ns_;          // by queue
   // The records that a worker of a queue has received.
   struct Hold {
     int64_t worked_ns = 0;   // when it received them, or finished the last one

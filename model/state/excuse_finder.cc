@@ -29,15 +29,6 @@ class Finder final : public ExcuseFinder {
     for (const Excuse& each : client.wrong_clocks) extend(&each, Excuse::kTimestamps, topic);
   }
 
-  void on(const Moment& moment, const history::ResourceUsed& event) {
-    if (event.is_full && event.resource != history::ResourceUsed::kSpace)
-      excuses_.note_full(moment.header.time_ns);
-  }
-
-  void on(const Moment& moment, const HeldBack& held) {
-    if (held.is_write && held.busy_ns > 0) excuses_.note_full(moment.header.time_ns);
-  }
-
   void on(const Moment& moment, const ClockWentWrong& event) {
     Excuse excuse = from(moment, Excuse::kBrokerClocks, {});
     excuse.amount = event.by_ns;

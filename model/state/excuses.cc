@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "broker/history/machines.h"
-
 namespace faultline::check {
 
 void Excuses::add(Excuse excuse) {
@@ -13,17 +11,6 @@ void Excuses::add(Excuse excuse) {
     return each.kind == excuse.kind && each.cause == excuse.cause;
   };
   if (std::ranges::none_of(known, is_same)) known.push_back(std::move(excuse));
-}
-
-void Excuses::note_full(int64_t time_ns) {
-  if (full_ns_.empty() || full_ns_.back() < time_ns) full_ns_.push_back(time_ns);
-}
-
-bool Excuses::was_full(int64_t from_ns, int64_t to_ns) const {
-  const auto length_ns = std::clamp<int64_t>(to_ns - from_ns, 10'000'000'000, 60'000'000'000);
-  const auto looks = std::ranges::upper_bound(full_ns_, to_ns) -
-                     std::ranges::upper_bound(full_ns_, to_ns - length_ns);
-  return 4 * looks * history::ResourceUsed::kIntervalNs >= length_ns;
 }
 
 void Excuses::end(Excuse::Kind kind, const std::string& subject, int64_t to_ns) {

@@ -4,11 +4,13 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
 #include "broker/env/probe.h"
+#include "model/state/subject.h"
 
 namespace faultline::check {
 
@@ -47,17 +49,14 @@ class Excuses {
   // Returns the sum of the amounts of those that have not ended before this time; at most kAny.
   int64_t amount(Excuse::Kind kind, const std::string& subject = {}, int64_t time_ns = 0) const;
 
-  // Notes a look at which some card, link, disk or processor was full.
-  void note_full(int64_t time_ns);
-  // Returns whether a resource was full for a quarter of this wait. A short wait counts as 10 s,
-  // because a backlog outlasts its cause, and of a long one only the last minute counts.
-  bool was_full(int64_t from_ns, int64_t to_ns) const;
+  // Returns whether a full resource that the subject needs explains its wait; see model/stalls.
+  std::function<bool(const Subject& subject, int64_t from_ns, int64_t to_ns)> was_overloaded =
+      [](const Subject&, int64_t, int64_t) { return false; };
 
  private:
   const std::vector<Excuse>& of(const std::string& subject) const;
 
   std::map<std::string, std::vector<Excuse>> by_subject_;
-  std::vector<int64_t> full_ns_;  // ascending
 };
 
 }  // namespace faultline::check

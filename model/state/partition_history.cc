@@ -4,18 +4,47 @@
 
 #include <algorithm>
 
+#include "model/state/replica_history.h"
+
 namespace faultline::check {
 
 LossJudgement judge_loss(const LossCauses& causes, Offset offset, const Slot& slot) {
+  using enum CauseKind;
+  const auto by_ack = [&](std::string_view because, CauseKind cause, std::string_view setting) {
+    return LossJudgement{true, because, cause, setting, slot.broker_ack};
+  };
   if (causes.damaged_from <= offset)
-    return {true, "the disk was damaged, and there is no other replica"};
-  if (causes.unclean_election) return {true, "an unclean election chose a leader that lacked it"};
-  if (causes.copies_lost) return {true, "faults had hit as many copies as its ack guaranteed"};
-  if (slot.is_only_leaders) return {true, "only the leader had acknowledged it (acks=1)"};
+    return {true,
+            "the disk was damaged or lost, and no other replica had a copy (replication.factor)",
+            kCopiesLost, "replication.factor"};
+  if (causes.election != 0)
+    return {true,
+            "a replica was elected that was not in sync (unclean.leader.election.enable=true)",
+            kUncleanElection, "unclean.leader.election.enable", causes.election};
+  const bool are_copies_lost = causes.copies_lost || causes.unclean_election;
+  if (slot.is_only_leaders && (!are_copies_lost || slot.is_single_copy))
+    return by_ack("the leader did not wait for its followers before it acknowledged (acks=1)",
+                  kLeaderOnly, "acks");
+  if (are_copies_lost && causes.replicas > 1 && (slot.is_single_copy || causes.was_alone))
+    return {true,
+            "the leader had become the only in-sync replica, and lost data (min.insync.replicas=1)",
+            kSingleCopy, "min.insync.replicas", slot.is_single_copy ? slot.broker_ack : 0};
+  if (are_copies_lost && (causes.disks_lost || slot.promises_flush))
+    return {true, "each in-sync replica had its disk damaged or replaced (replication.factor)",
+            kCopiesLost, "replication.factor"};
+  if (are_copies_lost)
+    return by_ack(
+        "each in-sync replica lost power or had a disk error, and acknowledgements do not wait "
+        "for fsync (flush.messages)",
+        kNotFlushed, "flush.messages");
   if (slot.promises_flush) return {false, "the ack promised that it had been flushed"};
-  if (causes.power_lost) return {true, "the power failed before it was flushed"};
+  if (causes.power_lost)
+    return by_ack("the power failed, and acknowledgements do not wait for fsync (flush.messages)",
+                  kNotFlushed, "flush.messages");
   if (causes.dropped_from <= offset)
-    return {true, "a failed fsync dropped it before it was flushed"};
+    return by_ack(
+        "a failed fsync dropped pages, and acknowledgements do not wait for fsync (flush.messages)",
+        kNotFlushed, "flush.messages");
   return {false, "no fault explains the loss, not even of an unflushed record"};
 }
 
@@ -38,6 +67,13 @@ void PartitionHistory::on_appended(const history::LogAppended& event) {
   const int64_t position = std::clamp<int64_t>(event.position, -1, kPositionMax);
   batches_.push_back({event.batch, file_, position, std::max(0, event.bytes)});
   extend_to(event.batch.last_offset + 1);
+}
+
+void PartitionHistory::on_new_leader(const ReplicaHistory& copies) {
+  causes_.copies_lost = copies.is_loss_permitted;
+  causes_.disks_lost = copies.are_disks_lost;
+  causes_.replicas = copies.replicas();
+  causes_.was_alone = copies.min_in_sync == 1 && copies.damaged_count < copies.replicas();
 }
 
 void PartitionHistory::on_flushed(Offset end_offset) {
@@ -170,6 +206,7 @@ void PartitionHistory::on_broker_acked(const Moment& moment, const history::Brok
     // before.
     const bool has_rivals = event.in_sync_replicas > 1 || event.min_in_sync_replicas > 1;
     acked->is_only_leaders = event.acks != -1 && has_rivals;
+    acked->is_single_copy = event.in_sync_replicas == 1;
   }
 }
 
@@ -183,7 +220,7 @@ void PartitionHistory::on_late_ack(const Moment& moment, const history::BrokerAc
     slot.broker_acked_place = moment.place;
     slot.broker_ack = moment.header.id;
     slot.acked_ns = moment.header.time_ns;
-    slot.is_only_leaders = true;
+    slot.is_only_leaders = slot.is_single_copy = true;
   }
   late.incarnation = incarnation_;
   late.place = moment.place;

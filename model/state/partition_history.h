@@ -16,6 +16,7 @@
 #include "broker/history/compaction.h"
 #include "broker/history/machines.h"
 #include "broker/history/records.h"
+#include "model/state/cause_kind.h"
 #include "model/state/cluster_state.h"
 #include "model/state/moment.h"
 #include "model/state/next_offset.h"
@@ -31,10 +32,12 @@ constexpr Offset kStepMax = 1'000'000;  // limits the memory that absurd offsets
 struct Slot {
   uint64_t digest = 0;
   uint32_t reader = 0;  // the number of its latest reader; 0: none
-  bool has_digest = false;
-  bool promises_flush = false;
-  bool is_only_leaders = false;  // acked with acks=1, while others were in sync
-  bool is_client_acked = false;
+  uint16_t writer = 0;  // the node of the client that got its ack
+  bool has_digest : 1 = false;
+  bool promises_flush : 1 = false;
+  bool is_only_leaders : 1 = false;  // acked with acks=1, while others were in sync
+  bool is_single_copy : 1 = false;   // acked while only the leader was in sync
+  bool is_client_acked : 1 = false;
   uint64_t broker_acked_place = 0;  // place of the latest ack; 0: never acked
   EventId broker_ack = 0;
   EventId client_ack = 0;
@@ -51,6 +54,10 @@ struct LossCauses {
   bool index_damaged = false;       // the disk has damaged a file beside one of the log's
   bool unclean_election = false;    // the settings permit them, and the last election was one
   bool copies_lost = false;         // as many copies as an ack guarantees may be lost
+  bool disks_lost = false;          // each of them together with its disk
+  bool was_alone = false;  // min.insync.replicas is 1, and an intact replica was out of sync
+  int32_t replicas = 1;
+  EventId election = 0;  // the unclean one, if it chose another node than the last leader
 };
 
 struct StoredBatch {
@@ -72,12 +79,17 @@ struct Removal {
   Offset end() const { return from + static_cast<Offset>(slots.size()); }
 };
 
-// Whether the loss of a record was permitted, and why, as text.
+// Whether the loss of a record was permitted, and why.
 struct LossJudgement {
   bool is_permitted = false;
-  std::string because;
+  std::string_view because;  // it names the setting
+  CauseKind cause = CauseKind::kBrokenPromise;
+  std::string_view setting{};
+  EventId proof = 0;  // the step that permitted it, if one did
 };
 LossJudgement judge_loss(const LossCauses& causes, Offset offset, const Slot& slot);
+
+class ReplicaHistory;
 
 class PartitionHistory {
  public:
@@ -96,8 +108,11 @@ class PartitionHistory {
   // An ack by a former leader that does not know of its successor. The end of its log is its own.
   void on_late_ack(const Moment& moment, const history::BrokerAcked& event);
   void on_client_acked(const Moment& moment, Offset offset);
-  void on_election(bool is_unclean) { causes_.unclean_election = is_unclean; }
-  void on_copies_lost(bool are_lost) { causes_.copies_lost = are_lost; }
+  void on_election(bool is_unclean, EventId of_other_node) {
+    causes_.unclean_election = is_unclean;
+    causes_.election = is_unclean ? of_other_node : 0;
+  }
+  void on_new_leader(const ReplicaHistory& copies);
   void on_copies_damaged(Offset from) { causes_.damaged_from = from; }
   void on_crash(bool power_lost) { causes_.power_lost |= power_lost; }
   void on_disk_lost(const history::DiskLost& event);

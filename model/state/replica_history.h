@@ -79,6 +79,7 @@ class ReplicaHistory {
   bool has_safe_copy(int32_t node) const;
   const std::set<int32_t>& doubted() const { return doubted_; }
   const std::set<int32_t>& damaged() const { return damaged_; }
+  int32_t replicas() const { return static_cast<int32_t>(logs_.end() - logs_.begin()); }
   bool has_new_disk(int32_t node) const { return new_disks_.contains(node); }
 
   const PartitionState& state;
@@ -88,6 +89,8 @@ class ReplicaHistory {
   Offset start_max = 0;            // the highest of any leader, or of a log cut by retention
   bool has_lost = false;           // the latest leader lacked committed records when it began
   bool is_loss_permitted = false;  // of that
+  int32_t damaged_count = 0;       // the copies that had lost bytes by then
+  bool are_disks_lost = false;     // each damaged copy was on a disk that has been replaced
 
  private:
   ByNode<Batches> logs_;       // by node

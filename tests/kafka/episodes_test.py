@@ -85,7 +85,7 @@ class Quick(InFolder):
                     "faults": cut, "until": {"time": "25s"}}
         (self.folder / "s.json").write_text(json.dumps(scenario), encoding="utf-8")
         text = self.faultline(0, "why", "s.json", "--symptom", "outage")
-        self.assertRegex(text, r"(\d\.\d+) s +b2 +fault: partition\n(.*\n)? +\1 s +b2 +b2 was cut off.*<- decides")
+        self.assertRegex(text, r"(\d\.\d+) s +b2 +fault: partition\n(.*\n)? +\1 s +b2 +b2 was cut off.*(\n.*)?<- decides")
 
     def test_the_search_finds_nothing_with_the_safe_rules(self):
         text = self.faultline(0, "check", SEARCH, "--seeds", "21..30", "--set", "rules=faultline", "--set", 'faults.random.releases=["4.0", "4.1"]')

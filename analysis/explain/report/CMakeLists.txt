@@ -7,7 +7,7 @@ faultline_library(
   HDRS account_text.h acked_records.h cluster_story.h log_lines.h pack.h page.h platter_files.h run_page.h summary_page.h scene.h selection.h story.h
        charts.h panels.h
   DEPS faultline_report_text faultline_base faultline_env faultline_net faultline_disk faultline_trace faultline_check
-       faultline_outcome faultline_scenario_schema faultline_scenarios faultline_server faultline_viewer faultline_why
+       faultline_outcome faultline_scenario_schema faultline_scenarios faultline_server faultline_trials faultline_viewer faultline_why
   PRIVATE_LIBS nlohmann_json::nlohmann_json z)
 faultline_library(faultline_viewer SRCS page_template.cc HDRS page_template.h)
 faultline_embed_page(faultline_viewer viewer)

@@ -6,7 +6,7 @@
 #include "analysis/explain/report/page.h"
 #include "analysis/explain/why/explain.h"
 #include "analysis/explain/why/recorded_run.h"
-#include "scenarios/harness/run/advice_trial.h"
+#include "scenarios/harness/repair/trials.h"
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/schema/parse.h"
 
@@ -32,7 +32,7 @@ Result<std::string> draw_run(const sim::RunFile& run, const std::string& replay)
     input.report =
         scenarios::judge_recorded(parsed.scenario, run.info.seed, why::branch_of(run), run.events);
     if (!why::branch_of(run))
-      drop_useless_advice(parsed.scenario, run.info.seed, run.events.size(), input.report);
+      try_repairs(parsed.scenario, run.info.seed, run.events.size(), input.report);
   } else {  // a run without a scenario is judged and drawn, too
     check::CheckSuite checks({});
     for (uint64_t i = run.events.first_index(); i < run.events.end_index(); ++i)

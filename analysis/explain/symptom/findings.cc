@@ -238,6 +238,10 @@ Result<why::ExplainOptions> to_explain(const sim::RunFile& run, const Symptom& s
       });
   options.wants_stall = symptom.is_any_stall || all.front().is_backlog || is_left_waiting;
   if (options.wants_stall) return options;
+  options.harm = symptom.word == Word::kSkipped ? &check::kind_of(&check::Harm::never_processed)
+                                                : symptom.kind;
+  for (const check::HarmKind* const kind : check::harms_of(report))
+    if (options.harm == nullptr && kind->symptom == to_string(symptom.word)) options.harm = kind;
   options.finding =
       worst_case(run, scenarios::played_by(run.info.seed, scenario), report, symptom, all.front());
   if (!options.finding && symptom.word == Word::kSkipped)

@@ -184,6 +184,8 @@ Result<Symptom> parse(std::string_view text) {
   return symptom;
 }
 
+Symptom symptom_of(const check::HarmKind& kind) { return parse(kind.symptom).value_or(Symptom{}); }
+
 std::string to_string(const Symptom& symptom) {
   return std::string(symptom.kind != nullptr ? symptom.kind->symptom
                      : symptom.is_any_stall  ? "stalled"

@@ -44,6 +44,7 @@ struct Symptom {
 
 // Parses "lost" or "lost:shop". Fails with kInvalidArgument, and the list of valid words.
 Result<Symptom> parse(std::string_view text);
+Symptom symptom_of(const check::HarmKind& kind);
 std::string to_string(const Symptom& symptom);  // "lost by shop"
 
 struct Observation {

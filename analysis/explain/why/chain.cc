@@ -44,15 +44,18 @@ Chain::Chain(const RunEvents& events, const check::Finding& finding, std::string
       offsets_(std::move(offsets)),
       symptom_(symptom),
       is_of_transaction_(is_one_of(kOfTransactions, property)),
-      is_of_answer_(is_one_of(kOfAnswers, property)) {
+      is_of_answer_(is_one_of(kOfAnswers, property)),
+      cause_(finding.cause),
+      is_of_symptom_(finding.kind == check::Finding::Kind::kNote) {
   find_appends();
   find_sends();
+  if (finding.proof != 0) begin_ = std::min(begin_, events_.find(finding.proof).value_or(begin_));
   tell_older_faults();
   for (uint64_t index = begin_; index <= symptom_; ++index) {
     std::optional<Words> words = tell(index);
     if (words) add(index, std::move(*words));
   }
-  mark_decision(finding.events);
+  if (!mark_cause(finding.proof)) mark_decision(finding.events);
 }
 
 Chain::Chain(const RunEvents& events, const check::Subject& subject, const Stall& stall,
@@ -261,6 +264,20 @@ std::optional<Chain::Words> Chain::tell_compaction(uint64_t index) {
   return Words{name(index), fmt::format("compacts the log, and removes offset {}", *taken), kVital};
 }
 
+// Mentions fsync only if that could have saved the record.
+std::string_view Chain::ack_words(const BrokerAcked& acked) const {
+  using check::Cause;
+  if (acked.is_duplicate) return " again: it knows the batch";
+  if (cause_ == Cause::kLeaderOnly) return " without waiting for its followers (acks=1)";
+  if (cause_ == Cause::kSingleCopy && acked.in_sync_replicas == 1)
+    return " as the only in-sync replica (min.insync.replicas=1)";
+  if (cause_ == Cause::kNotFlushed) return ", which promises no fsync (flush.messages)";
+  if (cause_ != Cause::kUnexplained && cause_ != Cause::kBrokenPromise) return "";
+  if (is_of_symptom_) return "";
+  return acked.promises_flush ? ", which promises that it is on the platter"
+                              : ", which promises no fsync";
+}
+
 std::optional<Chain::Words> Chain::tell_send(uint64_t index) {
   const int32_t node = events_.header(index).node;
   if (const auto sent = events_.as<SendInvoked>(index)) {
@@ -275,14 +292,8 @@ std::optional<Chain::Words> Chain::tell_send(uint64_t index) {
   if (const auto acked = events_.as<BrokerAcked>(index)) {
     if (!is_of_subject(acked->topic, acked->partition)) return std::nullopt;
     if (!is_followed(acked->base_offset, acked->last_offset)) return std::nullopt;
-    return Words{
-        name(index),
-        fmt::format("acks offset {}{}", acked->last_offset,
-                    acked->is_duplicate
-                        ? " again: it knows the batch"
-                        : (acked->promises_flush ? ", which promises that it is on the platter"
-                                                 : ", which promises no fsync")),
-        kVital};
+    return Words{name(index),
+                 fmt::format("acks offset {}{}", acked->last_offset, ack_words(*acked)), kVital};
   }
   if (const auto acked = events_.as<SendAcked>(index)) {
     if (!sends_.contains({node, acked->send_id})) return std::nullopt;
@@ -371,8 +382,33 @@ void Chain::add(uint64_t index, Words words) {
   step.who = std::move(words.who);
   step.what = std::move(words.what);
   step.is_symptom = index == symptom_;
+  step.is_fault = step.who == "fault";
   step.weight = step.is_symptom ? 0 : words.weight;
   steps_.push_back(std::move(step));
+}
+
+// Marks the step that permitted a loss. If all copies were destroyed, that is the last such fault.
+bool Chain::mark_cause(EventId proof) {
+  const auto is_meant = [&](const ChainStep& step) {
+    if (proof != 0) return step.id == proof;
+    if (const auto decided = events_.as<PartitionDecided>(step.index))
+      return cause_ == check::Cause::kSingleCopy && decided->in_sync.size() == 1 &&
+             !decided->is_unclean;
+    if (cause_ != check::Cause::kCopiesLost) return false;
+    const auto fault = events_.as<FaultInjected>(step.index);
+    return events_.as<DiskDamaged>(step.index) ? step.weight == kVital
+                                               : fault && fault->what.starts_with("disk_") &&
+                                                     has_log(events_.header(step.index).node);
+  };
+  const auto step = std::find_if(steps_.rbegin(), steps_.rend(), is_meant);
+  if (step == steps_.rend()) return false;
+  if (cause_ == check::Cause::kCopiesLost)
+    step->what += "; no other copy is in sync (replication.factor)";
+  if (cause_ == check::Cause::kSingleCopy && proof == 0)
+    step->what += "; one replica is enough (min.insync.replicas=1)";
+  step->is_decision = true;
+  step->weight = 0;
+  return true;
 }
 
 // Marks the step that decided the outcome. A checker may cite a wrong decision of the controllers.

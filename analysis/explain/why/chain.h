@@ -66,6 +66,7 @@ class Chain {
   std::optional<Words> tell_log_change(uint64_t index);
   std::optional<Words> tell_compaction(uint64_t index);
   std::optional<Words> tell_send(uint64_t index);
+  std::string_view ack_words(const history::BrokerAcked& acked) const;
   std::optional<Words> tell_reader(uint64_t index);
   std::optional<Words> tell_machine(uint64_t index);
   std::optional<Words> tell_disk(uint64_t index);
@@ -76,6 +77,7 @@ class Chain {
   std::optional<Words> tell_commits(uint64_t index);      // offsets that a group commits
   std::optional<Words> tell_transaction(uint64_t index);  // the one of a followed record
   void add(uint64_t index, Words words);
+  bool mark_cause(EventId proof);
   void mark_decision(const std::vector<EventId>& cited);
   ChainStep* find_decision();
   bool may_end_transaction(const ChainStep& step) const;
@@ -94,7 +96,9 @@ class Chain {
   const uint64_t symptom_;
   const bool is_of_transaction_ = false;  // about the end of one, not about its records
   const bool is_of_answer_ = false;       // about a wrong answer for intact records
-  uint64_t begin_ = 0;                    // earlier events do not matter
+  const check::Cause::Kind cause_ = check::Cause::kUnexplained;  // of a permitted loss
+  const bool is_of_symptom_ = false;                             // no promise is at stake
+  uint64_t begin_ = 0;                                           // earlier events do not matter
   // End of the log on each node that has a replica of the partition.
   std::map<int32_t, Offset> log_ends_;
   std::set<int32_t> down_;

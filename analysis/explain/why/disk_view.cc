@@ -92,9 +92,12 @@ void add_files(const Losses& losses, const std::string& log_path, std::vector<Di
 DiskView view_disk(const RunEvents& events, const Chain& chain, uint64_t symptom) {
   DiskView view;
   const uint64_t moment = std::min(chain.moment(), symptom);
-  const Appended* appended = nullptr;  // the last append before that moment
+  const int32_t node = events.header(moment).node;
+  const Appended* appended =
+      nullptr;  // the last one before that moment; on its node, if it has one
   for (const Appended& each : chain.appends())
-    if (each.index < moment) appended = &each;
+    if (each.index < moment && (appended == nullptr || appended->node != node || each.node == node))
+      appended = &each;
   if (appended == nullptr) return view;
   const Losses losses = losses_at(events, moment);
   const bool is_told = !losses.lost.empty() || !losses.damaged.empty() || !losses.names.empty();

@@ -11,6 +11,7 @@
 #include "analysis/explain/why/replica_cause.h"
 #include "analysis/explain/why/replica_view.h"
 #include "analysis/explain/why/stall.h"
+#include "broker/history/commits.h"
 #include "broker/history/sends.h"
 #include "model/check/report.h"
 #include "scenarios/harness/run/judge.h"
@@ -95,20 +96,115 @@ std::vector<Offset> offsets_of(const Finding& finding) {
   return offsets;
 }
 
-void keep_lightest(std::vector<ChainStep>& steps, size_t count_max) {
-  while (steps.size() > count_max) {
-    const auto heaviest = std::max_element(
-        steps.begin(), steps.end(),
-        [](const ChainStep& a, const ChainStep& b) { return a.weight < b.weight; });
+// Drops the heaviest of the steps that are faults, or of the others, until `count_max` are left.
+// Returns how many it has dropped.
+size_t keep_lightest(std::vector<ChainStep>& steps, bool are_faults, size_t count_max) {
+  std::map<int, size_t> counts;  // by weight
+  for (const ChainStep& step : steps)
+    if (step.is_fault == are_faults) ++counts[step.weight];
+  std::map<int, size_t> rooms;
+  for (const auto& [weight, count] : counts)
+    count_max -= rooms[weight] = std::min(count, count_max);
+  std::map<int, size_t> seen;
+  const size_t before = steps.size();
+  for (ChainStep& step : std::exchange(steps, {})) {
     // Among equals, drop the middle of the story: its beginning and end matter more.
-    std::vector<std::vector<ChainStep>::iterator> equals;
-    for (auto step = steps.begin(); step != steps.end(); ++step)
-      if (step->weight == heaviest->weight) equals.push_back(step);
-    steps.erase(equals[equals.size() / 2]);
+    const size_t place = step.is_fault == are_faults ? seen[step.weight]++ : 0;
+    const size_t room = rooms[step.weight];
+    if (step.is_fault != are_faults || place < (room + 1) / 2 ||
+        place + room / 2 >= counts[step.weight])
+      steps.push_back(std::move(step));
+  }
+  return before - steps.size();
+}
+
+// Faults do not crowd out the other steps, nor the reverse.
+void shorten(size_t steps_max, Explanation& told) {
+  constexpr size_t kFaultsMax = 8;
+  const auto faults = static_cast<size_t>(std::ranges::count_if(
+      told.steps, [](const ChainStep& step) { return step.is_fault && step.weight <= 2; }));
+  keep_lightest(told.steps, false, steps_max - std::min<size_t>(faults, 2));
+  if (const size_t more = keep_lightest(told.steps, true, kFaultsMax); more > 0)
+    told.remarks.push_back(fmt::format("{} more faults struck on the way; `run` lists all.", more));
+}
+
+ChainStep& insert_step(const RunEvents& events, uint64_t index, std::string who, std::string what,
+                       Explanation& told) {
+  const EventHeader header = events.header(index);
+  return *told.steps.insert(std::ranges::upper_bound(told.steps, index, {}, &ChainStep::index),
+                            {index, header.id, header.time_ns, std::move(who), std::move(what)});
+}
+
+// Adds the faults that still lasted when the story began.
+void tell_lasting_faults(const RunEvents& events, const check::Timeline& timeline,
+                         Explanation& told) {
+  const ChainStep first = told.steps.front();
+  const auto& marks = timeline.marks;
+  for (auto mark = marks.begin(); mark != marks.end() && mark->time_ns < first.time_ns; ++mark) {
+    const auto end = std::find_if(mark, marks.end(), [&](const auto& each) {
+      return each.is_end && each.node == mark->node && each.what == mark->what;
+    });
+    const std::optional<uint64_t> index = events.find(mark->event);
+    if (!index || (end != marks.end() && end->time_ns < first.time_ns)) continue;
+    ChainStep& step =
+        insert_step(events, *index, "fault", fmt::format("{} on {}", mark->what, mark->node), told);
+    step.is_fault = true;
+    step.weight = 3;
   }
 }
 
-void tell_chain(const sim::RunFile& run, const ExplainOptions& options, Explanation& told) {
+// Returns the step of a cause, if one is known.
+std::optional<uint64_t> step_of(const RunEvents& events, const check::Cause& cause,
+                                const Explanation& told) {
+  using check::Cause;
+  const check::Subject& subject = told.finding.subject;
+  std::optional<uint64_t> found = cause.proof == 0 ? std::nullopt : events.find(cause.proof);
+  for (const ChainStep& step : told.steps) {
+    const bool is_deletion = cause.kind == Cause::kRetention || cause.kind == Cause::kDeleted;
+    if (const auto moved = events.as<history::LogStartMoved>(step.index);
+        is_deletion && moved && !found && moved->start_offset > subject.from)
+      found = step.index;
+    if (cause.kind == Cause::kRetried && step.what.starts_with("appends")) found = step.index;
+  }
+  for (const ChainStep& step : told.steps)
+    if (!found && step.is_symptom &&
+        (cause.kind == Cause::kDenied || cause.kind == Cause::kExpired))
+      found = step.index;
+  for (uint64_t index = 0; cause.kind == Cause::kEarlyCommit && !found && index < events.size();
+       ++index)
+    if (const auto commit = events.as<history::CommitSent>(index))
+      for (const history::GroupOffset& each : commit->offsets)
+        if (TopicPartition{each.topic, each.partition} == subject.partition &&
+            each.offset > subject.from)
+          found = index;
+  return found;
+}
+
+// Marks the step of the harm's main cause. Without one, no step is known to decide.
+void tell_cause(const RunEvents& events, const check::HarmKind& kind,
+                const check::CheckReport& report, Explanation& told) {
+  const check::HarmCauses causes = check::causes_of(kind, report);
+  if (causes.empty() || told.finding.kind != Finding::Kind::kNote) return;
+  const check::Cause& cause = causes.front().cause;
+  for (ChainStep& step : told.steps) step.is_decision = false;
+  if (told.finding.subject.partition.topic.empty())
+    std::erase_if(told.steps,
+                  [](const ChainStep& step) { return step.what == "starts" && !step.is_symptom; });
+  const std::optional<uint64_t> index = step_of(events, cause, told);
+  if (!index) return;
+  const auto known = std::ranges::find(told.steps, *index, &ChainStep::index);
+  ChainStep& step =
+      known != told.steps.end()
+          ? *known
+          : insert_step(events, *index, events.node_name(events.header(*index).node), "", told);
+  if (cause.setting.empty() || !step.what.contains(cause.setting))
+    step.what += (step.what.empty() ? "" : "; ") + cause.text;
+  step.is_decision = true;
+  step.weight = 0;
+}
+
+void tell_chain(const sim::RunFile& run, const check::CheckReport& report,
+                const ExplainOptions& options, Explanation& told) {
   const RunEvents events(run);
   const uint64_t symptom = symptom_of(events, told.finding);
   const check::Subject& subject = told.finding.subject;
@@ -131,7 +227,9 @@ void tell_chain(const sim::RunFile& run, const ExplainOptions& options, Explanat
                           .what = "shows it: " + told.finding.observed,
                           .is_symptom = true});
   }
-  keep_lightest(told.steps, options.steps_max);
+  if (options.harm != nullptr) tell_cause(events, *options.harm, report, told);
+  tell_lasting_faults(events, report.timeline, told);
+  shorten(options.steps_max, told);
   DiskView disk = view_disk(events, chain, symptom);
   told.disk_title = std::move(disk.title);
   told.disk = std::move(disk.lines);
@@ -190,9 +288,10 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
     };
     const auto end = std::find_if(mark, marks.end(), ends_it);
     if (end != marks.end() && end->time_ns < stall.from_ns - check::kSecondNs) continue;
-    add(mark->time_ns, mark->event, mark->node,
-        (mark->is_end ? "end of the fault: " : "fault: ") + mark->what)
-        .weight = mark->is_end ? 2 : 1;
+    ChainStep& step = add(mark->time_ns, mark->event, mark->node,
+                          (mark->is_end ? "end of the fault: " : "fault: ") + mark->what);
+    step.is_fault = !mark->is_end;
+    step.weight = mark->is_end ? 2 : 1;
   }
   const std::string& client = *stall.clients.begin();
   add(stall.from_ns, 0, client,
@@ -203,6 +302,10 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
     add(header.time_ns, header.id, events.node_name(header.node), stall.cause().text).is_decision =
         true;
   }
+  if (stall.cause() && std::ranges::none_of(told.steps, &ChainStep::is_decision))
+    add(stall.from_ns, 0, stall.cause().subject.empty() ? "cluster" : stall.cause().subject,
+        stall.cause().text)
+        .is_decision = true;
   if (const std::optional<uint64_t> sync = slow_sync_in(events, stall)) {
     const EventHeader done = events.header(*sync);
     const int64_t asked_ns = events.header(events.find(done.cause).value_or(*sync)).time_ns;
@@ -218,7 +321,17 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
                           : "continues after ") +
           check::length_text(stall.length_ns))
       .is_symptom = true;
-  keep_lightest(told.steps, ExplainOptions().steps_max);
+  shorten(ExplainOptions().steps_max, told);
+}
+
+void tell_violations(const check::CheckReport& report, Explanation& told) {
+  uint64_t all = 0;
+  for (const check::PropertyResult& property : report.properties) {
+    all += told.finding.kind == Finding::Kind::kViolation ? property.violations : 0;
+    for (const Finding& finding : property.findings)
+      if (finding.kind == Finding::Kind::kViolation) told.violations.push_back(finding);
+  }
+  told.others = all > 0 ? all - 1 : 0;
 }
 
 void tell_rules(const scenarios::Scenario& scenario, Explanation& told) {
@@ -254,6 +367,17 @@ void remark_on_held(const check::CheckReport& report, Explanation& told) {
                                      all.acked, refused, all.in_doubt));
 }
 
+// Of permitted losses, prefers one with the cause of the most records.
+Chosen prefer_main_cause(Chosen chosen, const check::CheckReport& report) {
+  if (chosen.finding == nullptr || chosen.finding->kind != Finding::Kind::kPermittedLoss)
+    return chosen;
+  const check::HarmCauses causes = check::causes_of(check::kind_of(&check::Harm::lost), report);
+  if (causes.empty() || causes.front().cause.kind == chosen.finding->cause) return chosen;
+  for (const Finding& each : chosen.property->findings)
+    if (each.cause == causes.front().cause.kind) return {chosen.property, &each};
+  return chosen;
+}
+
 Chosen prefer_time(Chosen chosen, int64_t detected_ns) {
   if (chosen.finding == nullptr || chosen.finding->detected_ns == detected_ns) return chosen;
   for (const Finding& each : chosen.property->findings)
@@ -278,6 +402,7 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
   told.verdict = report.verdict;
   told.stalls = report.stalls;
   told.outcome = report::outcome_of(report);
+  told.harms_json = check::harms_json(report);
   const bool only_wanted = !options.property.empty();
   const std::string wanted = only_wanted ? options.property
                              : scenario.expect.violated.empty()
@@ -285,15 +410,17 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
                                  : std::string(scenarios::property_id(scenario.expect.violated));
   const check::CheckReport own =
       options.writer.empty() ? report : judge(events_of(options.writer, run));
-  const Chosen chosen = prefer_time(choose(own, wanted, only_wanted), options.detected_ns);
+  const Chosen chosen =
+      prefer_time(prefer_main_cause(choose(own, wanted, only_wanted), own), options.detected_ns);
   if (only_wanted && chosen.finding == nullptr)
     return fail(ErrorCode::kInvalidArgument, "no finding of " + options.property);
   tell_rules(scenario, told);
+  if (chosen.finding == nullptr) told.worst_harm = check::worst_harm_of(report);
   told.symptom = options.symptom;
   if (options.finding) {
     told.has_finding = true;
     told.finding = *options.finding;
-    tell_chain(run, options, told);
+    tell_chain(run, report, options, told);
     return told;
   }
   if ((chosen.finding == nullptr || options.wants_stall) && !report.stalls.empty()) {
@@ -317,20 +444,14 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
   told.property_id = chosen.property->property.id;
   told.property_name = chosen.property->property.name;
   told.property_meaning = chosen.property->property.meaning;
-  uint64_t all = 0;
-  for (const check::PropertyResult& property : report.properties)
-    all += told.finding.kind == Finding::Kind::kViolation ? property.violations : 0;
-  for (const check::PropertyResult& property : report.properties)
-    for (const Finding& finding : property.findings)
-      if (finding.kind == Finding::Kind::kViolation) told.violations.push_back(finding);
-  told.others = all > 0 ? all - 1 : 0;
+  tell_violations(report, told);
   const auto stall = std::ranges::find_if(report.stalls, [&](const check::Stall& each) {
     return each.from_ns == told.finding.since_ns || each.refused_ns == told.finding.since_ns;
   });
   if (told.property_id == "A2" && stall != report.stalls.end())
     tell_stall(run, report, *stall, told);
   else
-    tell_chain(run, options, told);
+    tell_chain(run, report, options, told);
   return told;
 }
 

@@ -27,6 +27,7 @@ struct ChainStep {
   std::string what;          // "appends it at offset 786, byte 7,305,009"
   bool is_decision = false;  // without it, there would be no symptom
   bool is_symptom = false;
+  bool is_fault = false;
   int weight = 0;  // the heaviest steps are dropped first if there are too many
 };
 
@@ -51,6 +52,9 @@ struct Explanation {
   check::Verdict verdict = check::Verdict::kUnknown;
   report::OutcomeLines outcome;  // empty for the run of a model
   std::vector<check::Stall> stalls;
+  std::string harms_json = "[]";  // see check::harms_json()
+  // The worst harm, if no finding or stall explains it better; otherwise null.
+  const check::HarmKind* worst_harm = nullptr;
 
   // What is explained. Without a finding, there are only remarks.
   bool has_finding = false;
@@ -82,6 +86,7 @@ struct ExplainOptions {
   // Replaces the findings of the checkers by a symptom, with its description.
   std::optional<check::Finding> finding;
   std::string symptom;
+  const check::HarmKind* harm = nullptr;  // the step of its main cause decides
   bool wants_stall = false;  // explains the worst stall, even if something was lost or broken
   size_t steps_max = 9;
   int64_t detected_ns = -1;  // prefers the finding of the property that was detected then

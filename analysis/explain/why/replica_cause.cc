@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "broker/history/machines.h"
 #include "broker/history/records.h"
 #include "broker/history/replicas.h"
 #include "model/state/cluster_state.h"
@@ -31,7 +32,8 @@ struct Copy {
   std::optional<Batch> batch;  // what it has at the offset
   std::optional<Batch> lost;   // what it had there before
   std::string lost_how;
-  int64_t joined_ns = 0;  // when it last became an in-sync replica
+  bool has_new_disk = false;  // since its last recovery
+  int64_t joined_ns = 0;      // when it last became an in-sync replica
 };
 
 class CauseFinder {
@@ -52,7 +54,11 @@ class CauseFinder {
       lose(copy, cut->end_offset, "truncated it " + at_time(header.time_ns));
     } else if (const auto recovered = of_subject<LogRecovered>(index)) {
       lose(copy, recovered->end_offset,
-           "recovered without it " + at_time(header.time_ns) + ": it had not been flushed");
+           "recovered without it " + at_time(header.time_ns) +
+               (std::exchange(copy.has_new_disk, false) ? ": its disk had been replaced"
+                                                        : ": it had not been flushed"));
+    } else if (const auto fault = events_.as<FaultInjected>(index)) {
+      copy.has_new_disk |= fault->what == "disk_replaced";
     } else if (const auto moved = of_subject<WatermarkMoved>(index)) {
       if (!moved->in_sync.empty() && moved->offset > subject_.from) commit(header, moved->in_sync);
     } else if (auto decided = of_subject<PartitionDecided>(index)) {

@@ -26,10 +26,17 @@ std::string upper(std::string_view text) {
   return result;
 }
 
-// The text is plain ASCII, so bytes are columns.
-std::string cut(std::string line, size_t columns) {
-  if (line.size() > columns) line = line.substr(0, columns - 3) + "...";
-  return line + "\n";
+// Breaks a line at spaces, and indents the rest. The text is plain ASCII, so bytes are columns.
+std::string wrap(std::string rest, size_t columns, size_t indent = 12) {
+  std::string lines;
+  while (rest.size() > columns) {
+    size_t end = rest.rfind(' ', columns);
+    if (end == rest.npos || end <= indent) end = rest.find(' ', columns);
+    if (end == rest.npos) break;
+    lines += rest.substr(0, end) + "\n";
+    rest = std::string(indent, ' ') + rest.substr(end + 1);
+  }
+  return lines + rest + "\n";
 }
 
 // The chain only guesses which of its steps decides. A culprit replaces that guess if it is in
@@ -55,9 +62,9 @@ std::string steps_text(const Explanation& told, const TextOptions& options) {
                                                       : "";
     std::string line =
         fmt::format("  {:>10}  {:<{}}  ", time_text(told, step.time_ns), step.who, who);
-    const size_t room = options.columns - std::min(options.columns, line.size() + mark.size());
-    line += step.what.size() <= room ? step.what : step.what.substr(0, room - 3) + "...";
-    text += line + std::string(mark) + "\n";
+    const size_t indent = line.size();
+    line = wrap(line + step.what, options.columns - std::min(options.columns, mark.size()), indent);
+    text += line.insert(line.size() - 1, mark);
   }
   return text;
 }
@@ -71,7 +78,7 @@ std::string disk_text(const Explanation& told, const TextOptions& options) {
     cache = std::max(cache, line.cache.size());
   }
   const auto row = [&](std::string_view a, std::string_view b, std::string_view c) {
-    return cut(fmt::format("  {:<{}}  | {:<{}} | {}", a, where, b, cache, c), options.columns);
+    return wrap(fmt::format("  {:<{}}  | {:<{}} | {}", a, where, b, cache, c), options.columns);
   };
   std::string text = row(told.disk_title, "page cache", "platter");
   for (const DiskLine& line : told.disk) text += row(line.where, line.cache, line.platter);
@@ -81,21 +88,22 @@ std::string disk_text(const Explanation& told, const TextOptions& options) {
 // Returns what was lost, whether a promise was broken, and which run it is.
 std::string outcome_text(const Explanation& told, const TextOptions& options) {
   if (told.counts_steps)
-    return cut(fmt::format("{}  {}", upper(to_string(told.verdict)), told.scenario),
-               options.columns);
+    return wrap(fmt::format("{}  {}", upper(to_string(told.verdict)), told.scenario),
+                options.columns);
   std::string text;
-  // A loss or a violation needs the room more than the stalls do.
+  // A loss or a violation states its own cause, and needs the room more than the stalls do.
   const bool shows_stalls = !told.symptom.empty() || !told.has_finding || told.property_id == "A2";
+  bool is_shown = true;
   for (const report::OutcomeLine& line : told.outcome) {
-    if (!line.is_detail() && line.label != "STALLED")
-      text += cut(fmt::format("{:<9} {}", line.label, line.text), options.columns);
-    else if (shows_stalls)
-      text += fmt::format(fmt::runtime(line.is_detail() ? "  {:<7} {}\n" : "{:<9} {}\n"),
-                          line.label, line.text);
+    if (!line.is_detail()) is_shown = shows_stalls || line.label != "STALLED";
+    if (is_shown && (shows_stalls || !line.is_detail()) && !line.is_advice())
+      text += wrap(fmt::format(fmt::runtime(line.is_detail() ? "  {:<7} {}" : "{:<9} {}"),
+                               line.label, line.text),
+                   options.columns, 10);
   }
-  return text + cut(fmt::format("RUN       {}  seed {}  fingerprint {}", told.scenario, told.seed,
-                                told.fingerprint),
-                    options.columns);
+  return text + wrap(fmt::format("RUN       {}  seed {}  fingerprint {}", told.scenario, told.seed,
+                                 told.fingerprint),
+                     options.columns);
 }
 
 std::string share_text(const Chance& chance) {
@@ -116,10 +124,11 @@ std::string chances_text(const Explanation& told, const TextOptions& options) {
   const Chance& after = told.chances[rise];
   const bool is_sudden = gain(rise) * 4 >= static_cast<int64_t>(after.played);
   if (!is_sudden)
-    return cut(fmt::format("  likely    at no moment in particular: {} futures fail from the start",
-                           share_text(told.chances.front())),
-               options.columns);
-  return cut(
+    return wrap(
+        fmt::format("  likely    at no moment in particular: {} futures fail from the start",
+                    share_text(told.chances.front())),
+        options.columns);
+  return wrap(
       fmt::format(
           "  likely    from {} on: {} futures that begin then fail in the same way; from {}, only "
           "{}",
@@ -128,17 +137,8 @@ std::string chances_text(const Explanation& told, const TextOptions& options) {
       options.columns);
 }
 
-// Breaks a text at spaces into at most three lines, which are indented alike.
 std::string labelled(std::string_view label, const std::string& text, size_t columns) {
-  constexpr int kLinesMax = 3;
-  std::string lines;
-  std::string rest = fmt::format("  {:<9} {}", label, text);
-  for (int line = 1; line < kLinesMax && rest.size() > columns; ++line) {
-    const size_t end = rest.rfind(' ', columns);
-    lines += rest.substr(0, end) + "\n";
-    rest = "            " + rest.substr(end + 1);
-  }
-  return lines + cut(std::move(rest), columns);
+  return wrap(fmt::format("  {:<9} {}", label, text), columns);
 }
 
 bool is_missing(const Difference& difference) {
@@ -251,26 +251,26 @@ std::string why_text(const Explanation& told, const TextOptions& options) {
   if (told.has_finding) {
     const std::string subject = told.finding.subject.to_string();
     const bool is_violation = told.finding.kind == check::Finding::Kind::kViolation;
-    if (!told.symptom.empty()) text += cut(told.symptom, options.columns);
+    if (!told.symptom.empty()) text += wrap(told.symptom, options.columns);
     if (told.property_id.empty()) {
-      text += cut("  where     " + subject, options.columns);
+      text += wrap("  where     " + subject, options.columns);
     } else {
-      text +=
-          cut(fmt::format("{}{}{}{} ({})", to_string(told.finding.kind), subject.empty() ? "" : " ",
-                          subject, is_violation ? ": " + told.property_name : "", told.property_id),
-              options.columns);
+      text += wrap(
+          fmt::format("{}{}{}{} ({})", to_string(told.finding.kind), subject.empty() ? "" : " ",
+                      subject, is_violation ? ": " + told.property_name : "", told.property_id),
+          options.columns);
     }
     if (!told.finding.expectation().empty())
-      text += cut("  expected  " + told.finding.expectation(), options.columns);
-    text += cut("  observed  " + told.finding.observed, options.columns);
+      text += wrap("  expected  " + told.finding.expectation(), options.columns);
+    text += wrap("  observed  " + told.finding.observed, options.columns);
   }
   if (!told.property_meaning.empty() && told.rules_off.empty())
-    text += cut("  rule      " + told.property_meaning, options.columns);
+    text += wrap("  rule      " + told.property_meaning, options.columns);
   size_t rules = 0;
   for (const std::string& rule : told.rules_off) {
     constexpr size_t kRulesShown = 2;
     const std::string_view what = told.counts_steps ? "  variant   " : "  rule off  ";
-    if (++rules <= kRulesShown) text += cut(std::string(what) + rule, options.columns);
+    if (++rules <= kRulesShown) text += wrap(std::string(what) + rule, options.columns);
   }
   text += outcome_text(told, options);
   text += steps_text(told, options);
@@ -279,12 +279,12 @@ std::string why_text(const Explanation& told, const TextOptions& options) {
   text += chances_text(told, options);
   text += disk_text(told, options);
   for (const std::string& replica : told.replicas)
-    text += cut("  replica   " + replica, options.columns);
+    text += wrap("  replica   " + replica, options.columns);
   if (told.others > 0)
-    text += cut(fmt::format("  {} more violations follow from this one or accompany it.",
-                            with_commas(static_cast<int64_t>(told.others))),
-                options.columns);
-  for (const std::string& remark : told.remarks) text += cut("  " + remark, options.columns);
+    text += wrap(fmt::format("  {} more violations follow from this one or accompany it.",
+                             with_commas(static_cast<int64_t>(told.others))),
+                 options.columns);
+  for (const std::string& remark : told.remarks) text += wrap("  " + remark, options.columns);
   if (!told.command.empty()) text += "  again     " + told.command + "\n";
   return text;
 }
@@ -296,7 +296,7 @@ std::string why_json(const Explanation& told) {
   append_pair(json, "fingerprint", told.fingerprint);
   json += ',';
   append_pair(json, "verdict", to_string(told.verdict));
-  json += R"(,"stalls":)" + check::stalls_json(told.stalls);
+  json += R"(,"stalls":)" + check::stalls_json(told.stalls) + R"(,"harms":)" + told.harms_json;
   if (!told.symptom.empty()) {
     json += ',';
     append_pair(json, "symptom", told.symptom);

@@ -77,11 +77,9 @@ Result<std::string> wanted_signature(const Scenario& scenario, uint64_t seed,
   const std::vector<std::string> all = signatures_of(result.report);
   const bool is_violated = result.report.verdict == check::Verdict::kViolated;
   if (property.empty() && !is_violated)
-    return fail(
-        ErrorCode::kInvalidArgument,
-        "the run is " + std::string(to_string(result.report.verdict)) +
-            "; there is nothing to shrink" +
-            (result.report.harm().lost > 0 ? "; --symptom lost shrinks permitted losses" : ""));
+    return fail(ErrorCode::kInvalidArgument, "the run is " +
+                                                 std::string(to_string(result.report.verdict)) +
+                                                 "; there is nothing to shrink");
   if (property.empty()) return all.front();
   for (const std::string& signature : all)
     if (property_of(signature) == property) return signature;

@@ -34,25 +34,6 @@ OutcomeLine lost_line(const check::CheckReport& report) {
   return {kLost, "none of " + acked, is_held ? Mood::kGood : Mood::kPlain};
 }
 
-// Explains why a loss broke no promise.
-std::string why_none_broken(const check::CheckReport& report) {
-  if (report.failover && std::cmp_equal(report.harm().lost, report.failover->stranded))
-    return "an acknowledgement promises no copy at another site";
-  uint64_t explained = report.records_lost_permitted;
-  if (report.failover) explained += static_cast<uint64_t>(report.failover->stranded);
-  for (const check::ClientAccount& client : report.account) explained += client.lost_with_acks_0;
-  if (const uint64_t lost = report.harm().lost; lost > explained)
-    return fmt::format("{} of the losses {} unexplained", grouped(lost - explained),
-                       lost - explained == 1 ? "is" : "are");
-  if (report.records_lost_permitted == 0) return "acks=0 promises nothing";
-  // The checker of S1 counts the acks that promised an fsync.
-  const check::PropertyResult* durable = report.property("S1");
-  const bool has_replicas = report.property("I1") != nullptr;
-  if (!has_replicas && durable != nullptr && durable->checks == 0)
-    return "with these settings, acknowledgements do not wait for fsync";
-  return "these settings do not protect records from such failures";
-}
-
 // Returns the name of the most important broken promise, and how many others there are.
 std::string broken_text(const check::CheckReport& report) {
   std::vector<check::Property> broken;
@@ -71,7 +52,8 @@ OutcomeLine promises_line(const check::CheckReport& report) {
     return {kPromises, broken_text(report), Mood::kBad};
   if (report.verdict == check::Verdict::kUnknown)
     return {kPromises, "not tested: " + report.why_unknown, Mood::kWarning};
-  if (report.harm().lost > 0) return {kPromises, "none broken: " + why_none_broken(report)};
+  if (report.harm().lost > 0)
+    return {kPromises, "none broken; to fail on a loss, set expect.lost_max=0"};
   std::string text = report.has_harm() ? "none broken" : "kept";
   if (!report.untested.empty())
     text += " by the programs; those of the brokers were not tested: " + report.untested;
@@ -164,6 +146,10 @@ OutcomeLines outcome_of(const check::CheckReport& report) {
     lines = failover_lines(*report.failover, report.harm().lost);
   else if (report.sends > 0 || report.acked > 0)
     lines.push_back(lost_line(report));
+  if (!report.failover || std::cmp_greater(report.harm().lost, report.failover->stranded)) {
+    const OutcomeLines causes = cause_lines(check::kind_of(&check::Harm::lost), report);
+    lines.insert(lines.begin() + (lines.empty() ? 0 : 1), causes.begin(), causes.end());
+  }
   // The program may have found a loss that Kafka cannot see, such as rows that never reached it.
   if (const check::PropertyResult* const ends = report.property("A1");
       ends != nullptr && ends->violations > 0) {

@@ -20,9 +20,8 @@ std::string_view to_string(Mood mood);  // "", "good", "warn" or "bad", for styl
 // One answer: "LOST", "562 of 2,055 acknowledged records".
 struct OutcomeLine {
   // A label in lower case belongs to the line before, and is indented.
-  bool is_detail() const {
-    return label == "because" || label == "try" || label == "seeds" || label == "later";
-  }
+  bool is_detail() const { return label.front() >= 'a'; }
+  bool is_advice() const { return label == "try" || label == "effect" || label == "tried"; }
 
   std::string_view label;
   std::string text;
@@ -64,6 +63,13 @@ struct RunCounts {
   uint64_t runs_with_harm = 0;
   std::map<std::string, uint64_t> remarks{};  // see remarks_of(), with the number of runs
 };
+
+// Returns the lines "try" and "effect" of the best repair, or "tried" if none helps.
+OutcomeLines advice_lines(const check::Advice& advice);
+// Returns a line REPAIR, followed by those, for each harm and for the worst stall.
+OutcomeLines repair_lines(const check::CheckReport& report);
+// Returns the line "because" of a kind of harm, followed by its advice.
+OutcomeLines cause_lines(const check::HarmKind& kind, const check::CheckReport& report);
 
 // Returns a line for each kind of harm that has occurred, except for losses and stalls.
 OutcomeLines harm_lines(const check::CheckReport& report);

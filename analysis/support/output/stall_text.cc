@@ -7,7 +7,6 @@
 #include <fmt/ranges.h>
 
 #include "analysis/support/output/outcome_text.h"
-#include "analysis/support/output/shell_text.h"
 #include "analysis/support/output/text.h"
 
 namespace faultline::report {
@@ -21,13 +20,6 @@ constexpr std::string_view kStalled = "STALLED";
 
 OutcomeLine never_stalled() {
   return {kStalled, "no wait of " + check::length_text(check::kStallMinNs) + " or more"};
-}
-
-std::string advice_text(const Stall& stall) {
-  std::string text = stall.advice + (stall.advice.empty() || stall.sets.empty() ? "" : ":");
-  for (const std::string& set : stall.sets)
-    text += (text.empty() ? "--set " : " --set ") + shell_quoted(set);
-  return text;
 }
 
 // Describes the other stalls that have the same cause.
@@ -109,7 +101,9 @@ const Stall& worst_of(const std::vector<Stall>& stalls) {
 StallSummary summary_of(const std::vector<Stall>& stalls) {
   if (stalls.empty()) return {.longest_ns = 0};
   const Stall& worst = worst_of(stalls);
-  StallSummary summary{worst.length_ns, stall_text(worst), cause_text(worst), advice_text(worst)};
+  StallSummary summary{worst.length_ns, stall_text(worst), cause_text(worst)};
+  for (const OutcomeLine& line : advice_lines(worst.advice))
+    if (line.label == "try") summary.advice = line.text;
   for (const Stall& each : stalls) summary.causes.emplace(to_string(each.cause().root));
   return summary;
 }
@@ -132,7 +126,7 @@ OutcomeLines stall_lines(const check::CheckReport& report) {
       text += fmt::format("; {} more with other causes", rest.size());
     lines.push_back({kStalled, text, mood});
     lines.push_back({"because", cause_text(worst)});
-    if (shown == 0 && !advice_text(worst).empty()) lines.push_back({"try", advice_text(worst)});
+    if (shown == 0) std::ranges::move(advice_lines(worst.advice), std::back_inserter(lines));
   }
   return lines;
 }

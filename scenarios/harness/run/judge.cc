@@ -11,6 +11,7 @@
 
 #include "model/sites/crossings.h"
 #include "model/sites/merge_reports.h"
+#include "scenarios/harness/repair/candidates.h"
 #include "scenarios/harness/run/aimed_faults.h"
 #include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/bounds.h"
@@ -48,8 +49,7 @@ void keep_judged(const std::vector<std::string>& names, check::CheckReport& repo
 }
 
 void give_verdict(const Scenario& scenario, check::CheckReport& report) {
-  if (scenario.parts.empty())
-    for (check::Stall& stall : report.stalls) advise(scenario, stall);
+  if (scenario.parts.empty()) propose_repairs(scenario, report);
   add_site_outages(scenario, report);
   judge_limits(scenario, report);
   for (const std::string& name : scenario.properties) {
@@ -157,7 +157,7 @@ struct SiteJudge {
     check::CheckReport report = conclude(scenario, classify(scenario, plan), ledger.report(),
                                          episodes.added_to(checks.report()));
     if (scenario.cluster.site.empty()) return report;
-    for (check::Stall& stall : report.stalls) advise(scenario, stall);
+    propose_repairs(scenario, report);
     name_site(scenario.cluster.site, report);
     return report;
   }

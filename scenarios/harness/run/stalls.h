@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connects the search for stalls (model/stalls) with a scenario: its settings, its limits, and
-// advice.
+// Connects the search for stalls (model/stalls) with a scenario: its settings and its limits.
 #pragma once
 
 #include "model/check/suite.h"
@@ -9,9 +8,6 @@
 namespace faultline::scenarios {
 
 check::Setup setup_of(const Scenario& scenario);
-
-// Adds advice to a stall that a setting shortens.
-void advise(const Scenario& scenario, check::Stall& stall);
 
 // Returns what the event says if it reports a failed login or a missing right; otherwise "".
 std::string lockout_in(const sim::EventView& event);

@@ -171,7 +171,9 @@ bool names_a_copy(const JsonValue& root, std::string_view path) {
   };
   if (const JsonMember* const topics = root.find("topics"))
     for (const JsonMember& topic : topics->value.members)
-      if (is_copy(topic.value, "topics." + topic.key)) return true;
+      if (is_copy(topic.value, "topics." + topic.key) ||
+          is_copy(topic.value, "topics[\"" + topic.key))
+        return true;
   if (const JsonMember* const clients = root.find("clients"))
     for (const JsonValue& client : clients->value.items)
       if (const JsonMember* const id = client.find("id");

@@ -18,8 +18,9 @@ ROOT = HERE.parents[2]
 FAULTLINE = os.environ["FAULTLINE"] = os.path.abspath(sys.argv.pop(1))
 sys.path[:0] = [str(ROOT / "tests/support"), str(ROOT / "analysis/python")]
 
-import faultline as module
 from recount import contradictions, recount
+
+import faultline as module
 
 
 def faultline(verb, file, *words, sets=()):

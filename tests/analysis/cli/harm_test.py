@@ -123,7 +123,9 @@ class Harm(unittest.TestCase):
         for name, label in (("lost-queue-state", "UNREAD"), ("overworked-transaction", "REFUSED"), ("deleted-before-the-stream", "UNREAD"),
                             ("last-leader-with-new-disk", "LOST")):
             self.assertIn(label, self.harmed(f"drawn-{name}.json")["text"])
-        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)no write was acknowledged.*certificate expired")
+
+    def test_an_expired_certificate_breaks_the_promise_for_transactional_clients_too(self):
+        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)broken: .everything works again.*certificates of the brokers had expired")
 
     def test_a_trickle_of_acks_hides_no_delay(self):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")

@@ -41,7 +41,7 @@ DRAWN = [
     ("faults.timeline.0.kind=disk_replaced faults.timeline.0.role=controller", True, "voted with a new disk"),
     ("clients.p.config.transactional.id=x cluster.brokers=2 cluster.controllers=3 topics.t.replication=2", True, "acknowledged records"),
     ('faults.timeline=[{"at":"1s","kind":"pause","node":"c","for":"4s"}] operations=[{"at":"4s","do":"delete-records","topic":"t"}]',
-     True, "why --symptom skipped"),
+     True, "DeleteRecords deleted them"),
     ("cluster.config.log.cleanup.policy=compact clients.p.keys.distribution=none", True, "INVALID_RECORD"),
     (("cluster.config.broker.session.timeout.ms=50000 clients.p.config.delivery.timeout.ms=20000"
       " clients.p.config.request.timeout.ms=9000"), True, "need --set until.settle="),

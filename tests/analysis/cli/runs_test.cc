@@ -18,7 +18,7 @@ TEST(Runs, the_losses_come_first_then_the_promises_the_clients_and_how_to_see_it
   const Captured captured = faultline({"run", file, "--seed", "5", "--set", "clients[0].acks=1"});
   EXPECT_EQ(captured.exit, Exit::kHeld) << captured.out;
   EXPECT_TRUE(captured.out.starts_with("LOST      ")) << captured.out;
-  const size_t promises = captured.out.find("\nPROMISES  none broken: ");
+  const size_t promises = captured.out.find("\nPROMISES  none broken; ");
   const size_t verdict = captured.out.find("\nRUN       small  seed 5  fingerprint ");
   ASSERT_NE(verdict, std::string::npos) << captured.out;
   EXPECT_LT(promises, verdict) << captured.out;
@@ -35,7 +35,7 @@ TEST(Runs, a_permitted_loss_is_reported_and_is_no_violation) {
   const std::string file = scratch.write("s.json", kSmall);
   const Captured captured = faultline({"run", file});
   EXPECT_EQ(captured.exit, Exit::kHeld);
-  EXPECT_NE(captured.out.find("none broken: with these settings, "), std::string::npos)
+  EXPECT_NE(captured.out.find("acknowledgements do not wait for fsync"), std::string::npos)
       << captured.out;
   const Captured flushed =
       faultline({"run", file, "--set", "topics.orders.config.flush.messages=1"});

@@ -75,12 +75,12 @@ TEST(ShrinkVerb, complaints_have_their_codes) {
   EXPECT_EQ(faultline({"shrink", file, "--property", "H4"}).exit, Exit::kUnknown);
 }
 
-TEST(ShrinkVerb, who_lost_with_permission_is_told_how_to_shrink_that) {
+TEST(ShrinkVerb, a_permitted_loss_is_shrunk_with_or_without_its_symptom) {
   const Scratch scratch;
   const std::string file = scratch.write("small.json", kSmall);
-  const Captured held = faultline({"shrink", file});
-  EXPECT_EQ(held.exit, Exit::kUnknown);
-  EXPECT_NE(held.err.find("--symptom lost"), std::string::npos) << held.err;
+  const Captured held = faultline({"shrink", file, "--budget", "1s"});
+  EXPECT_EQ(held.exit, Exit::kHeld);
+  EXPECT_NE(held.err.find("seed 3  lost"), std::string::npos) << held.err;
   EXPECT_EQ(faultline({"shrink", file, "--symptom", "lost", "--budget", "1s"}).exit, Exit::kHeld);
 }
 

@@ -58,6 +58,8 @@ WITH_ADVICE = [
     ("reads", "open-transaction", "transaction.timeout.ms",
      scenario(down("shop", back="never"), [{**TRANSACTIONAL, "transaction_size": 40}, {**SHOP, "id": "other"},
                                            reader(config={"isolation.level": "read_committed"})])),
+    ("writes", "client-waits", "linger.ms (20 s)", scenario(clients=[{**SHOP, "config": {"linger.ms": 20000}}])),
+    ("reads", "slow-reader", "200 ms each", scenario(clients=[SHOP, reader(record_time="200ms")])),
     # confluentinc/confluent-kafka-go#327: why does the producer time out when one of two brokers is killed?
     ("writes", "no-quorum", "b2, 1 of 2, was down", scenario(down("b2"), copies=(2, 1), cluster={"brokers": ["b1", "b2"]})),
     # testcontainers/testcontainers-java#1816: why does initTransactions() time out?
@@ -69,8 +71,6 @@ WITHOUT_ADVICE = [
     ("writes", "disk", "b1 had a fault: disk_stall", scenario(lasting("disk_stall", node="b1"), copies=(1, 1),
                                                                cluster={**ALONE, "config": {"log.flush.interval.messages": 1}})),
     ("writes", "denied", "MESSAGE_TOO_LARGE", scenario(clients=[{**SHOP, "value_size": 3000}], cluster={"config": {"message.max.bytes": 2000}})),
-    ("writes", "client-waits", "linger.ms (20 s)", scenario(clients=[{**SHOP, "config": {"linger.ms": 20000}}])),
-    ("reads", "slow-reader", "200 ms each", scenario(clients=[SHOP, reader(record_time="200ms")])),
     ("writes", "unexplained", "", scenario(copies=(1, 1), cluster={**ALONE, "network": {"latency": "1s"}}, expect={"write_silence_max": "1s"})),
     # dpkp/kafka-python#1419: what happens if the only broker is stopped for a minute?
     ("writes", "unreachable", "b1 was down", scenario(down("b1", kind="stop", back="60s"), [SHOP, reader()], (1, 1), ALONE)),
@@ -110,7 +110,7 @@ class Stalls(unittest.TestCase):
         for what, cause, words, played in WITH_ADVICE:
             with self.subTest(words):
                 before = self.longest(what, cause, words, played)
-                pasted = re.search(r"(?m)^  try .*?(--set .*)", self.call("run", played))[1]
+                pasted = re.search(r"(?m)^REPAIR .*STALLED.*\n  try .*?(--set .*)", self.call("run", played))[1]
                 after = [each["ms"] for each in self.stalls(played, *shlex.split(pasted)) if each["what"] == what]
                 self.assertLess(max(after, default=0), 0.75 * before["ms"], pasted)
 
@@ -127,7 +127,7 @@ class Stalls(unittest.TestCase):
         text = self.call("run", NO_QUORUM, "--color", "always", codes=[0])
         self.assertRegex(text, r"33mall writes for 5\d")
         self.assertNotIn("32m", text)
-        self.assertLessEqual(len(text.splitlines()), 15)
+        self.assertLessEqual(len(text.partition("REPAIR")[0].removesuffix("\x1b[1m").splitlines()), 15)
         self.assertNotIn("until.time", text)
         self.assertIn("until.time", self.call("run", scenario(down("b1", "b2", back="never"))))
 

@@ -43,7 +43,7 @@ MOVE = scenario(cluster={"brokers": 3, "network": {"bandwidth": "1MB"}}, time=65
 # The cause of the longest stall, words of its reason, and the scenario.
 STALLS = [
     ("bottleneck", "the network card of b2 (500 kB/s in) was full, with replication", scenario({"network": {"card": "4Mbit/s"}})),
-    ("bottleneck", "the disk of b2 (throughput 500 kB/s) was full, with writes", scenario({"disk": {"throughput": "500kB"}})),
+    ("bottleneck", "the disk of b2 (throughput 500 kB/s) was saturated, with writes", scenario({"disk": {"throughput": "500kB"}})),
     ("bottleneck", "the disk of b2 (2 operations/s)", scenario({"disk": {"iops": 2}})),
     ("bottleneck", "the link from b1 to b3 (1 MB/s) was full, with the copy of archive to b3", MOVE),
     ("catch-up", "b2 had returned", QUICK_RETURN),
@@ -165,7 +165,8 @@ class Answers(Case):
     def test_a_disk_that_filled_is_the_cause_and_its_records_are_read_back(self):
         text = self.call(DISKS_FILL)
         self.assertIn("because the disks of b1 and b2 were full (capacity 5 MB)", text)
-        self.assertNotRegex(text, "session|UNCHECKED| try ")
+        self.assertNotRegex(text, "session|UNCHECKED")
+        self.assertIn("try --set 'cluster.disk.capacity=20MB'", text)
 
     def test_a_blocked_producer_is_late_and_starves_no_partition(self):
         config = {"buffer.memory": 1_000_000, "max.request.size": 60_000}

@@ -15,15 +15,14 @@ namespace {
 using check::CheckReport;
 using check::Verdict;
 
-// A run of one broker. Its checker of fsync promises counted `fsync_promises`.
-CheckReport report_of(Verdict verdict, uint64_t acked, uint64_t lost, uint64_t fsync_promises = 0) {
+CheckReport report_of(Verdict verdict, uint64_t acked, uint64_t lost) {
   CheckReport report;
   report.verdict = verdict;
   report.sends = 10;
   report.acked = acked;
   report.records_lost_permitted = lost;
   report.properties = {{.property = check::property("H2"), .verdict = verdict},
-                       {.property = check::property("S1"), .checks = fsync_promises}};
+                       {.property = check::property("S1")}};
   return report;
 }
 
@@ -45,29 +44,20 @@ TEST(OutcomeText, is_good_only_if_nothing_was_lost) {
   EXPECT_EQ(
       told(report_of(Verdict::kHeld, 2055, 562)),
       "LOST 562 of 2,055 acknowledged records [warn]; STALLED no wait of 8 s or more []; PROMISES "
-      "none broken: with these "
-      "settings, acknowledgements do not wait for fsync []");
+      "none broken; to fail on a loss, set expect.lost_max=0 []");
 }
 
-TEST(OutcomeText, blames_fsync_only_if_no_ack_had_waited_for_it) {
-  const std::string general = "none broken: these settings do not protect records from such";
-  EXPECT_NE(told(report_of(Verdict::kHeld, 10, 1, 10)).find(general), std::string::npos);
-  CheckReport of_cluster = report_of(Verdict::kHeld, 10, 1);
-  of_cluster.properties.push_back({.property = check::property("I1")});
-  EXPECT_NE(told(of_cluster).find(general), std::string::npos);
-}
-
-TEST(OutcomeText, counts_what_only_the_clients_miss) {
+TEST(OutcomeText, divides_a_loss_by_its_causes_and_calls_the_rest_unexplained) {
   CheckReport report = report_of(Verdict::kHeld, 10, 0);
   report.account = {{.name = "p1", .acked = 5, .lost = 3}, {.name = "p2", .acked = 5, .lost = 1}};
   EXPECT_EQ(report.harm().lost, 4u);
-  EXPECT_EQ(outcome_of(report).back().text, "none broken: 4 of the losses are unexplained");
-  for (check::ClientAccount& client : report.account) client.lost_with_acks_0 = client.lost;
-  EXPECT_EQ(
-      told(report),
-      "LOST 4 of 10 acknowledged records [warn]; STALLED no wait of 8 s or more []; PROMISES none "
-      "broken: acks=0 promises "
-      "nothing []");
+  EXPECT_EQ(outcome_of(report).at(1).text, "unexplained");
+  report.properties.front().causes = {
+      {{check::Cause::kLeaderOnly, "too early (acks=1)", "acks"}, 2, {"p1"}, {"orders"}}};
+  report.account[1].lost_with_acks_0 = 1;
+  EXPECT_EQ(outcome_of(report).at(1).text,
+            "too early (acks=1; 2); the producer asked for no acknowledgement (acks=0; 1); "
+            "unexplained (1)");
 }
 
 TEST(OutcomeText, harm_without_a_cause_keeps_its_size_and_nothing_is_green) {

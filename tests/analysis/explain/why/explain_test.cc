@@ -71,7 +71,8 @@ const ChainStep* decision_of(const Explanation& told) {
 // Checks what holds for every explanation.
 void expect_sound(const Explanation& told, const sim::RunFile& run) {
   const std::string text = why_text(told, {});
-  EXPECT_LE(std::count(text.begin(), text.end(), '\n'), 22) << text;
+  const std::string unwrapped = why_text(told, {.columns = 1000});
+  EXPECT_LE(std::ranges::count(unwrapped, '\n'), 22) << text;
   EXPECT_TRUE(
       std::is_sorted(told.steps.begin(), told.steps.end(),
                      [](const ChainStep& a, const ChainStep& b) { return a.index < b.index; }));
@@ -142,7 +143,7 @@ TEST(Explain, a_permitted_loss_is_explained_without_blame) {
   const std::string text = why_text(told, {});
   EXPECT_NE(step_like(told, "promises no fsync"), nullptr) << text;
   EXPECT_FALSE(told.disk.empty()) << text;
-  EXPECT_NE(text.find("\nPROMISES  none broken: "), std::string::npos) << text;
+  EXPECT_NE(text.find("\nPROMISES  none broken; "), std::string::npos) << text;
 }
 
 TEST(Explain, a_run_that_held_says_what_it_tested) {

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Repairs in words. One that was not simulated says so.
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/support/output/outcome_text.h"
+#include "analysis/support/output/shell_text.h"
+
+namespace faultline::report {
+
+namespace {
+
+std::string repair_text(const check::Repair& repair) {
+  std::string text = repair.words + (repair.words.empty() || repair.sets.empty() ? "" : ":");
+  for (const std::string& set : repair.sets)
+    text += (text.empty() ? "--set " : " --set ") + shell_quoted(set);
+  return text;
+}
+
+}  // namespace
+
+OutcomeLines advice_lines(const check::Advice& advice) {
+  const check::Repair* const chosen = advice.chosen();
+  if (chosen != nullptr && advice.state == check::Advice::kHelps)
+    return {{"try", repair_text(*chosen)}, {"effect", chosen->effect}};
+  OutcomeLines lines;
+  for (const check::Repair& each : advice.candidates)
+    if (!each.effect.empty())
+      lines.push_back({"tried", fmt::format("{}: {}", fmt::join(each.sets, " and "), each.effect)});
+  if (chosen != nullptr)
+    lines.push_back(
+        {"try",
+         fmt::format("(not simulated{}{}{}) {}", advice.why_untested.empty() ? "" : ": ",
+                     advice.why_untested, chosen->weakens_durability ? "; weakens durability" : "",
+                     repair_text(*chosen))});
+  return lines;
+}
+
+OutcomeLines repair_lines(const check::CheckReport& report) {
+  std::vector<std::pair<std::string_view, const check::Advice*>> all;
+  for (const check::HarmKind* const kind : check::harms_of(report))
+    all.emplace_back(kind->label, &report.advice_for(*kind));
+  if (!report.stalls.empty()) all.emplace_back("STALLED", &worst_of(report.stalls).advice);
+  OutcomeLines lines;
+  for (const auto& [label, advice] : all) {
+    const size_t count = advice->candidates.size();
+    if (count == 0 && label != "LOST") continue;
+    // One repair may help with several harms.
+    const OutcomeLines own = advice_lines(*advice);
+    const auto same = advice->state != check::Advice::kHelps
+                          ? lines.end()
+                          : std::ranges::find(lines, own.front().text, &OutcomeLine::text);
+    if (same != lines.end()) {
+      same[-1].text.insert(same[-1].text.find(','), fmt::format(" and {}", label));
+      if (const std::string gain = own.back().text.substr(0, own.back().text.find(';'));
+          !same[1].text.contains(gain))
+        same[1].text += "; " + gain;
+      continue;
+    }
+    const auto simulated = count - static_cast<size_t>(std::ranges::count(advice->candidates, "",
+                                                                          &check::Repair::effect));
+    std::string text = fmt::format("for {}", label);
+    if (count == 0)
+      text += ": no setting is known that helps";
+    else if (advice->state == check::Advice::kNoHelp)
+      text += ": no candidate helps with the same faults";
+    else if (advice->state == check::Advice::kHelps)
+      text += simulated == 1
+                  ? ", simulated with the same faults"
+                  : fmt::format(", the best of {} simulated with the same faults", simulated);
+    lines.push_back({"REPAIR", std::move(text)});
+    lines.insert(lines.end(), own.begin(), own.end());
+  }
+  return lines;
+}
+
+}  // namespace faultline::report

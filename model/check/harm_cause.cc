@@ -1,0 +1,356 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "model/check/harm_cause.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "model/check/report.h"
+
+namespace faultline::check {
+
+namespace {
+
+// The errors of a send that a setting decides.
+struct Rejection {
+  std::string_view error;  // a part of it
+  Cause::Kind kind;
+  std::string_view setting;
+};
+constexpr Rejection kRejections[] = {
+    {"delivery.timeout.ms", Cause::kExpired, "delivery.timeout.ms"},
+    {"TIMED_OUT", Cause::kExpired, "delivery.timeout.ms"},
+    {"buffer.memory", Cause::kExpired, "buffer.memory"},
+    {"max.block.ms", Cause::kExpired, "max.block.ms"},
+    {"NOT_ENOUGH_REPLICAS", Cause::kTooFewInSync, "min.insync.replicas"},
+    {"MESSAGE_TOO_LARGE", Cause::kDenied, "max.message.bytes"},
+    {"INVALID_TIMESTAMP", Cause::kDenied, "message.timestamp.type"},
+    {"INVALID_PRODUCER_ID_MAPPING", Cause::kDenied, "transactional.id.expiration.ms"},
+    {"NOT_LEADER", Cause::kExpired, "retries"},
+    {"NETWORK_EXCEPTION", Cause::kExpired, "retries"},
+};
+
+// Divides the harm of one kind that one client has had.
+class Division {
+ public:
+  Division(const HarmKind& kind, const ClientAccount& client, const CheckReport& report,
+           HarmCauses& all)
+      : kind_(kind),
+        client_(client),
+        report_(report),
+        all_(all),
+        rest_(client.harm().*kind.count) {}
+
+  void run() {
+    if (is(&Harm::lost)) of_losses();
+    if (is(&Harm::refused)) of_refusals();
+    if (is(&Harm::doubled)) {
+      add({Cause::kRetried, "a producer without enable.idempotence repeated a request",
+           "enable.idempotence"},
+          client_.doubled - client_.doubled_idempotent);
+      add({Cause::kApplication, "the program or its library sent the same key and value again"},
+          client_.sent_again);
+    }
+    if (is(&Harm::processed_twice)) of_repeated_results();
+    if (is(&Harm::dropped)) of_drops();
+    if (is(&Harm::never_processed)) of_unfinished();
+    if (is(&Harm::finished_again)) add(of_rereads());
+    if (is(&Harm::unsent))
+      add(with_text(stall_of(Activity::kWrites, [](const Stall&) { return true; }),
+                    "earlier records had to wait, so the producer could not keep its rate"));
+    if (is(&Harm::out_of_order) && violations() == 0)
+      add({Cause::kRetried,
+           "a producer without enable.idempotence repeated a request after later ones",
+           "enable.idempotence"});
+    if (is(&Harm::not_read_back)) of_unchecked();
+    if (is(&Harm::clients_ended))
+      add({Cause::kApplication,
+           fmt::format("{}{}{}", client_.ended_with, client_.ends.crash.empty() ? "" : ": ",
+                       fmt::join(client_.ends.crash, "; "))});
+    add(of_checker());
+  }
+
+ private:
+  bool is(uint64_t Harm::* count) const { return kind_.count == count; }
+  uint64_t violations() const {
+    const PropertyResult* const result = report_.property(kind_.property);
+    return result == nullptr ? 0 : result->violations;
+  }
+
+  // Explains at most `count` of what is left.
+  void add(Cause cause, uint64_t count = UINT64_MAX, std::set<std::string> topics = {}) {
+    count = std::min(count, rest_);
+    rest_ -= count;
+    if (cause.subject.empty()) cause.subject = client_.name;
+    add_cause({std::move(cause), count, {client_.name}, std::move(topics)}, all_);
+  }
+
+  // Returns the cause of the client's longest such stall, which is unexplained if there is none.
+  Cause stall_of(Activity activity, const auto& is_meant) const {
+    for (const Stall& stall : report_.stalls)
+      if (stall.activity == activity && stall.members.contains(client_.name) && is_meant(stall))
+        return stall.cause();
+    return {};
+  }
+  static Cause with_text(Cause cause, std::string text) {
+    cause.text = std::move(text);
+    return cause;
+  }
+  static bool is_lockout(const Stall& stall) {
+    return stall.cause().kind == Cause::kDenied && stall.cause().setting.starts_with("security.");
+  }
+
+  // Returns the most frequent evidence that `is_meant`, or else `otherwise`.
+  Cause evidence(const auto& is_meant, Cause otherwise) const {
+    uint64_t most = 0;
+    for (const HarmCause& each : report_.evidence)
+      if (each.count > most && is_meant(each))
+        std::tie(otherwise, most) = std::tie(each.cause, each.count);
+    return otherwise;
+  }
+
+  Cause of_checker() const {
+    if (const PropertyResult* const result = report_.property(kind_.property)) {
+      if (result->violations > 0)
+        return {Cause::kBrokenPromise, fmt::format("\"{}\" was broken", result->property.name)};
+      for (const ExemptionId reason : {ExemptionId("internal-records-lost"),
+                                       ExemptionId("producer-expired"), ExemptionId("marker-lost"),
+                                       ExemptionId("position-chosen"), ExemptionId("damaged-disk")})
+        if (result->excused.contains(reason)) return {.text = std::string(reason.sentence)};
+    }
+    return {.text = "unexplained"};
+  }
+
+  // The checker counts by topic. With a scale, each of its records stands for several.
+  void of_losses() {
+    add({Cause::kNoAcks, "the producer asked for no acknowledgement (acks=0)", "acks",
+         client_.first_lost_with_acks_0},
+        client_.lost_with_acks_0);
+    if (const PropertyResult* const result = report_.property(kind_.property)) {
+      uint64_t sum = 0;
+      const auto is_own = [&](const HarmCause& each) {
+        return each.clients.contains(client_.name);
+      };
+      for (const HarmCause& each : result->causes) sum += is_own(each) ? each.count : 0;
+      const uint64_t lost = report_.load.scale.is_on() ? rest_ : sum;
+      for (HarmCause each : result->causes) {
+        if (!is_own(each)) continue;
+        if (each.cause.setting != "acks") each.cause.subject = *each.topics.begin();
+        add(each.cause, (each.count * lost + sum - 1) / sum, each.topics);
+      }
+    }
+    if (report_.failover)
+      add({Cause::kSiteFailover, "an acknowledgement promises no copy at another site"});
+  }
+
+  void of_refusals() {
+    const auto add_error = [&](const std::string& error, std::string text, uint64_t count) {
+      const Cause lockout = stall_of(Activity::kWrites, is_lockout);
+      const auto* const known = std::ranges::find_if(
+          kRejections, [&](const Rejection& each) { return error.contains(each.error); });
+      if (lockout)
+        add(with_text(lockout,
+                      lockout.text.contains(error) ? lockout.text : text + ": " + lockout.text),
+            count);
+      else if (known != std::end(kRejections))
+        add(evidence(
+                [&](const HarmCause& each) {
+                  return each.cause.text.starts_with(error) && each.clients.contains(client_.name);
+                },
+                {known->kind,
+                 text.contains(known->setting) ? text
+                                               : fmt::format("{} ({})", text, known->setting),
+                 known->setting}),
+            count);
+      else
+        add({error.empty() ? Cause::kExpired : Cause::kDenied, std::move(text)}, count);
+    };
+    for (const auto& [error, count] : client_.refused) add_error(error, error, count);
+    constexpr const char* kExpiry = "delivery.timeout.ms has passed";
+    add_error(client_.doubt_error.empty() && client_.refused.contains(kExpiry)
+                  ? kExpiry
+                  : client_.doubt_error,
+              "the producer gave up or ended before it knew the result" +
+                  (client_.doubt_error.empty() ? "" : ", after " + client_.doubt_error),
+              rest_);
+  }
+
+  void of_repeated_results() {
+    if (client_.has_spoken)
+      add({Cause::kApplication,
+           "the program worked on them again, repeated a request, or has several results on "
+           "purpose"});
+    const PropertyResult* const once = report_.property("St2");
+    if (once == nullptr) return;
+    if (once->violations > 0)
+      add({Cause::kBrokenPromise, fmt::format("\"{}\" was broken", once->property.name)});
+    add({Cause::kAtLeastOnce, "a stream with processing.guarantee=at_least_once read them again",
+         "processing.guarantee"},
+        once->permitted);
+  }
+
+  void of_drops() {
+    add({.text = "their results were lost"}, client_.lost);
+    add(with_text(of_deletion(), "the reader skipped them"), client_.balance.skipped());
+    for (const auto& [reason, count] : client_.discarded) add({Cause::kApplication, reason}, count);
+    if (client_.has_spoken)
+      add({Cause::kApplication,
+           "the program went on without a stored result; it may also filter them on purpose"});
+  }
+
+  Cause of_deletion() const {
+    if (client_.balance.unfinished[Balance::kDeleted] == 0) return {};
+    return evidence(
+        [&](const HarmCause& each) {
+          return each.topics.contains(client_.balance.missed_in.topic);
+        },
+        {Cause::kDeleted, "they were deleted before they were read"});
+  }
+
+  // Says why a group had no committed offset, if that is known.
+  Cause of_reset(EventId reset, std::string_view effect) const {
+    Cause cause = evidence(
+        [&](const HarmCause& each) {
+          return each.cause.kind == Cause::kOffsetsLost ||
+                 (each.cause.kind == Cause::kOffsetsExpired && each.cause.subject == client_.group);
+        },
+        {Cause::kReset, "the reader had no valid committed offset", "auto.offset.reset", reset});
+    cause.text += fmt::format(", so auto.offset.reset {}", effect);
+    return cause;
+  }
+
+  Cause of_skips() const {
+    if (client_.balance.skipped_by != 0)
+      return of_reset(client_.balance.skipped_by, "skipped to the end of the log");
+    for (const HarmCause& loss : causes_of(kind_of(&Harm::lost), report_))
+      if (report_.offsets_reused > 0 && loss.topics.contains(client_.balance.missed_in.topic))
+        return with_text(
+            loss.cause,
+            "they got the offsets of lost records, which the reader had already passed");
+    return {.text = "the reader skipped them: `faultline why --symptom skipped FILE` shows where"};
+  }
+
+  void of_unfinished() {
+    const Balance& balance = client_.balance;
+    const std::set<std::string> topics{balance.missed_in.topic};
+    Cause deletion = of_deletion();
+    deletion.subject = balance.missed_in.topic;
+    std::set<std::string> deleted = topics;
+    for (const HarmCause& each : report_.evidence)
+      for (const std::string& topic : each.topics)
+        if (each.cause.text == deletion.text && client_.partition_silences.contains(topic))
+          deleted.insert(topic);
+    add(deletion, balance.unfinished[Balance::kDeleted], deleted);
+    add(of_skips(), balance.unfinished[Balance::kSkipped], topics);
+    const std::string_view commit =
+        client_.commits_by_timer ? "enable.auto.commit" : "application.commit";
+    add({Cause::kEarlyCommit,
+         fmt::format("they were committed before their work had ended ({}), and the reader resumed "
+                     "behind them",
+                     commit),
+         commit},
+        balance.unfinished[Balance::kAbandoned], topics);
+    add({Cause::kGivenUp,
+         "the queue gave them up after group.share.delivery.count.limit deliveries",
+         "group.share.delivery.count.limit"},
+        balance.unfinished[Balance::kGivenUp], topics);
+    const auto is_last = [&](const Stall& each) {
+      return each.activity == Activity::kReads && each.is_endless &&
+             each.members.contains(client_.name);
+    };
+    if (const auto last = std::ranges::find_if(report_.stalls, is_last);
+        last != report_.stalls.end())
+      add(with_text(last->cause(), fmt::format("the reads were still behind at the end: {}",
+                                               title_of(last->cause().kind))),
+          rest_, topics);
+    else if (report_.property("Sg4") == nullptr)
+      add({.text = "the reader had not finished them at the end"});
+  }
+
+  Cause of_rereads() const {
+    const auto is_late = [](const Stall& each) {
+      return each.cause().kind == Cause::kPollInterval;
+    };
+    for (const Activity activity : {Activity::kReads, Activity::kCommits})
+      if (Cause cause = stall_of(activity, is_late)) return cause;
+    if (client_.balance.rewound_by != 0)
+      return of_reset(client_.balance.rewound_by, "went back to the start of the log");
+    if (!client_.commits_by_timer)
+      return {Cause::kUncommitted, "a reader ended or lost its partitions before its commit"};
+    return {Cause::kUncommitted,
+            "a reader ended or lost its partitions between two commits (auto.commit.interval.ms)",
+            "auto.commit.interval.ms"};
+  }
+
+  void of_unchecked() {
+    for (const Bottleneck& full : report_.load.full)
+      if (full.lasts) add({Cause::kBottleneck, full.text() + " was still full at the end"});
+    for (const Stall& stall : report_.stalls)
+      if (is_lockout(stall) && stall.is_endless) add(stall.cause());
+  }
+
+  const HarmKind& kind_;
+  const ClientAccount& client_;
+  const CheckReport& report_;
+  HarmCauses& all_;
+  uint64_t rest_;  // without a cause so far
+};
+
+}  // namespace
+
+void add_cause(HarmCause part, HarmCauses& all) {
+  if (part.count == 0) return;
+  const auto known = std::ranges::find_if(
+      all, [&](const HarmCause& each) { return each.cause.text == part.cause.text; });
+  if (known == all.end()) return all.push_back(std::move(part));
+  known->count += part.count;
+  known->clients.merge(part.clients);
+  known->topics.merge(part.topics);
+}
+
+HarmCauses causes_of(const HarmKind& kind, const CheckReport& report) {
+  HarmCauses all;
+  for (const ClientAccount& client : report.account)
+    if (client.harm().*kind.count > 0) Division(kind, client, report, all).run();
+  for (HarmCause& each : all)
+    for (const std::set<std::string>* const names : {&each.clients, &each.topics})
+      if (names->contains(each.cause.subject))
+        each.cause.subject = list_text({names->begin(), names->end()});
+  std::ranges::sort(all, [](const HarmCause& a, const HarmCause& b) {
+    return std::tie(b.count, a.cause.text) < std::tie(a.count, b.cause.text);
+  });
+  return all;
+}
+
+std::vector<const HarmKind*> harms_of(const CheckReport& report) {
+  const Harm harm = report.harm();
+  std::vector<const HarmKind*> kinds;
+  for (const HarmKind& kind : kHarmKinds)
+    if (harm.*kind.count > 0) kinds.push_back(&kind);
+  std::ranges::sort(kinds, {}, [](const HarmKind* each) { return std::pair(each->rank, each); });
+  return kinds;
+}
+
+const HarmKind* worst_harm_of(const CheckReport& report) {
+  const std::vector<const HarmKind*> kinds = harms_of(report);
+  const bool is_worst =
+      !kinds.empty() && (report.stalls.empty() || kinds.front()->rank < Rank::kFailure);
+  return is_worst ? kinds.front() : nullptr;
+}
+
+std::string harms_json(const CheckReport& report) {
+  std::vector<std::string> harms;
+  for (const HarmKind* const kind : harms_of(report)) {
+    std::vector<std::string> causes;
+    for (const HarmCause& each : causes_of(*kind, report))
+      causes.push_back(
+          fmt::format(R"({{"count":{},{}}})", each.count, cause_members_json(each.cause)));
+    harms.push_back(fmt::format(R"({{"harm":"{}","count":{},"causes":[{}],{}}})", kind->key,
+                                report.harm().*kind->count, fmt::join(causes, ","),
+                                advice_members_json(report.advice_for(*kind))));
+  }
+  return fmt::format("[{}]", fmt::join(harms, ","));
+}
+
+}  // namespace faultline::check

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/repair/effect.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace faultline::scenarios {
+
+namespace {
+
+using check::CheckReport;
+using check::HarmKind;
+using check::Rank;
+using check::Stall;
+
+// Of many faults, a few hit or miss by chance.
+bool hits_alike(const RunResult& before, const RunResult& after) {
+  size_t hits = 0;
+  size_t misses = 0;
+  for (size_t i = 0; i < before.effects.size() && i < before.plan.faults.size(); ++i) {
+    if (before.effects[i].count == 0) continue;
+    const sim::PlannedFault& fault = before.plan.faults[i];
+    const bool is_same = i < after.effects.size() && i < after.plan.faults.size() &&
+                         after.plan.faults[i].kind == fault.kind &&
+                         after.plan.faults[i].at == fault.at;
+    ++hits;
+    misses += is_same && after.effects[i].count > 0 ? 0 : 1;
+  }
+  return misses <= hits / 10 &&
+         2 * after.failed_requests.size() >= std::min<size_t>(before.failed_requests.size(), 1);
+}
+
+// Returns a client that does less than half of its work, or "". A group counts as one.
+std::string idler_of(const CheckReport& before, const CheckReport& after) {
+  const auto work_of = [](const CheckReport& report) {
+    std::map<std::string, std::pair<uint64_t, uint64_t>> work;
+    for (const check::ClientAccount& each : report.account) {
+      auto& [written, read] = work[each.group.empty() ? each.name : "group " + each.group];
+      written += each.acked;
+      read += each.read - std::min(each.read, each.read_again);
+    }
+    return work;
+  };
+  auto now = work_of(after);
+  for (const auto& [name, work] : work_of(before)) {
+    if (2 * now[name].first < work.first) return name + " writes less than half as much";
+    if (2 * now[name].second < work.second) return name + " reads less than half as much";
+  }
+  return "";
+}
+
+// Limits are part of the price.
+std::string newly_broken(const CheckReport& before, const CheckReport& after) {
+  for (const check::PropertyResult& each : after.properties) {
+    const check::PropertyResult* const old = before.property(each.property.id);
+    if (each.violations > 0 && each.property.id != "A2" && (old == nullptr || old->violations == 0))
+      return fmt::format("breaks \"{}\"", each.property.name);
+  }
+  return "";
+}
+
+// Returns why the repetition proves nothing, or "".
+std::string flaw_of(const RunResult& before, const RunResult& after) {
+  if (!after.stopped_because.empty() && before.stopped_because.empty())
+    return "the run does not finish";
+  if (!hits_alike(before, after)) return "a fault no longer hits";
+  const std::string idler = idler_of(before.report, after.report);
+  return idler.empty() ? newly_broken(before.report, after.report) : idler;
+}
+
+std::string count_text(const HarmKind& kind, uint64_t count) {
+  if (kind.count == &check::Harm::lost)
+    return count == 0 ? "loses none"
+                      : fmt::format("loses {} record{}", count, count == 1 ? "" : "s");
+  return fmt::format("{} {}{} {}", count == 0 ? "no" : std::to_string(count), kind.noun,
+                     count == 1 ? " is" : "s are", kind.limit.outcome);
+}
+
+// A wait that is too short for a stall still shows as the longest silence of its clients.
+int64_t remaining_ns(const Stall& stall, const CheckReport& after) {
+  int64_t longest_ns = 0;
+  for (const Stall& each : after.stalls)
+    if (each.activity == stall.activity && each.from_ns < stall.to_ns() &&
+        stall.from_ns < each.to_ns() &&
+        std::ranges::any_of(
+            stall.clients, [&](const std::string& name) { return each.clients.contains(name); }))
+      longest_ns = std::max(longest_ns, each.length_ns);
+  if (longest_ns > 0 || stall.activity == check::Activity::kCommits) return longest_ns;
+  for (const check::ClientAccount& each : after.account)
+    if (stall.members.contains(each.name) && each.longest_silence.length_ns < check::kStallMinNs)
+      longest_ns = std::max(longest_ns, each.longest_silence.length_ns);
+  return longest_ns;
+}
+
+int64_t longest_ns(const CheckReport& report, check::Activity activity) {
+  const auto first = std::ranges::find(report.stalls, activity, &Stall::activity);
+  return first == report.stalls.end() ? 0 : first->length_ns;
+}
+
+int64_t median_latency_ns(const CheckReport& report) {
+  int64_t most_ns = 0;
+  for (const check::ClientAccount& each : report.account)
+    most_ns = std::max(most_ns, each.latency_p50_ns);
+  return most_ns;
+}
+
+// Adds what has become worse. Returns whether any of it is as bad as `rank`.
+bool add_price(const Target& target, const CheckReport& before, const CheckReport& after,
+               std::vector<std::string>& parts) {
+  const Rank rank = target.harm != nullptr ? target.harm->rank : Rank::kStall;
+  bool is_too_high = false;
+  for (const HarmKind* const kind : check::harms_of(after)) {
+    const uint64_t old = before.harm().*kind->count;
+    const uint64_t now = after.harm().*kind->count;
+    if (kind == target.harm || now <= old + old / 4) continue;
+    parts.push_back("then " + count_text(*kind, now));
+    // A loss may hide among the records that could not be read back.
+    is_too_high |= kind->rank <= rank || kind->count == &check::Harm::not_read_back;
+  }
+  for (const auto activity : {check::Activity::kWrites, check::Activity::kReads}) {
+    const int64_t old_ns = longest_ns(before, activity);
+    const int64_t now_ns = longest_ns(after, activity);
+    if (now_ns <= old_ns + old_ns / 10) continue;
+    if (target.stall == nullptr || target.stall->activity != activity ||
+        now_ns != remaining_ns(*target.stall, after))
+      parts.push_back(
+          fmt::format("{} then stall for {}", to_string(activity), check::length_text(now_ns)));
+    is_too_high |=
+        target.stall != nullptr ? now_ns >= target.stall->length_ns : rank == Rank::kMild;
+  }
+  const int64_t old_ns = median_latency_ns(before);
+  if (const int64_t now_ns = median_latency_ns(after);
+      now_ns > old_ns * 3 / 2 + 1'000'000 && old_ns > 0)
+    parts.push_back(fmt::format("an ack takes {} instead of {} (p50)", check::length_text(now_ns),
+                                check::length_text(old_ns)));
+  if (after.verdict == check::Verdict::kViolated && before.verdict != check::Verdict::kViolated)
+    parts.emplace_back("exceeds a limit in `expect`");
+  return is_too_high;
+}
+
+}  // namespace
+
+Effect effect_of(const Target& target, const check::Repair& repair, const RunResult& before,
+                 const RunResult& after) {
+  if (std::string flaw = flaw_of(before, after); !flaw.empty()) return {.text = std::move(flaw)};
+  constexpr int64_t kStepNs = 2 * check::kSecondNs;  // less is chance
+  Effect effect;
+  std::vector<std::string> parts;
+  const check::Harm harm = after.report.harm();
+  if (target.harm != nullptr) {
+    const uint64_t old = before.report.harm().*target.harm->count;
+    const uint64_t now = harm.*target.harm->count;
+    effect.helps = 2 * now <= old;
+    effect.score[2] = static_cast<int64_t>(now);
+    parts.push_back(count_text(*target.harm, now) +
+                    (now == 0 ? "" : fmt::format(" instead of {}", old)));
+  } else {
+    const int64_t now_ns = remaining_ns(*target.stall, after.report);
+    effect.helps = now_ns < target.stall->length_ns / 5 * 4;
+    effect.score[2] = std::max(now_ns, check::kStallMinNs) / kStepNs;
+    parts.push_back(fmt::format("{} wait {} instead of {}", to_string(target.stall->activity),
+                                now_ns == 0 ? "less than 8 s" : "for " + check::length_text(now_ns),
+                                check::length_text(target.stall->length_ns)));
+  }
+  effect.helps &= !add_price(target, before.report, after.report, parts);
+  if (repair.weakens_durability) parts.emplace_back("weakens durability");
+  constexpr size_t kPlaces[] = {0, 1, 4, 5, 6};  // in the score, by Rank
+  for (const HarmKind& kind : check::kHarmKinds)
+    effect.score[kPlaces[static_cast<size_t>(kind.rank)]] += static_cast<int64_t>(harm.*kind.count);
+  effect.score[3] = repair.weakens_durability ? 1 : 0;
+  effect.score[5] =
+      after.report.stalls.empty() ? 0 : after.report.stalls.front().length_ns / kStepNs;
+  effect.text = fmt::format("{}", fmt::join(parts, "; "));
+  return effect;
+}
+
+}  // namespace faultline::scenarios

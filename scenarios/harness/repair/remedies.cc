@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/repair/remedies.h"
+
+#include <algorithm>
+
+#include "scenarios/harness/repair/shapes.h"
+#include "scenarios/harness/schema/config.h"
+
+namespace faultline::scenarios {
+
+namespace {
+
+using enum check::CauseKind;
+using enum Change::Owner;
+using Number = Change::Number;
+using Place = Change::Place;
+
+constexpr std::string_view kNoSetting = "none";  // for a cause that names none
+
+// --- values ---
+
+Number fixed(int64_t value) {
+  return [value](const Place&) { return value; };
+}
+
+// Returns at least `least`, and `factor` times the present value.
+Number times(int64_t factor, int64_t least = 0) {
+  return [=](const Place& at) {
+    return std::max(least, std::min(at.now, INT32_MAX / factor) * factor);
+  };
+}
+
+// At least two of these intervals must fit into a timeout.
+Number two_of(std::string_view interval, int64_t least) {
+  return [=](const Place& at) {
+    return std::max(least, 2 * broker_integer(at.trouble.scenario, interval));
+  };
+}
+
+// Returns twice the longer of the present value, and the age that a record reaches in the run.
+Number past_the_run(int64_t unit_ms = 1) {
+  return [=](const Place& at) {
+    int64_t ms = at.trouble.scenario.time.to_ms();
+    for (const Client& each : at.trouble.scenario.clients)
+      ms = std::max(ms, at.trouble.scenario.time.to_ms() + each.late.by.to_ms());
+    const bool is_endless = at.now < 0 || at.now > INT64_MAX / 2;
+    return is_endless ? at.now : 2 * std::max(at.now, (ms + unit_ms - 1) / unit_ms);
+  };
+}
+
+// Returns whole minutes, of which the stall takes at most half.
+Number past_the_stall(int64_t least) {
+  return [=](const Place& at) {
+    return std::max(least, (2 * at.trouble.length_ms / 60'000 + 1) * 60'000);
+  };
+}
+
+int64_t short_session(const Place& at) {
+  return std::max({int64_t{10'000}, 3 * client_integer(*at.client, "heartbeat.interval.ms"),
+                   broker_integer(at.trouble.scenario, "group.min.session.timeout.ms")});
+}
+
+// The members of a group share their settings, so the slowest decides.
+Duration slowest_record(const Trouble& trouble) {
+  Duration slowest;
+  for (const Client& each : trouble.scenario.clients)
+    if (trouble.clients.contains(each.id)) slowest = std::max(slowest, each.record_time);
+  return slowest;
+}
+
+int64_t records_in_time(const Place& at) {
+  const int64_t record_ns = slowest_record(at.trouble).ns;
+  const int64_t poll_ns = milliseconds(client_integer(*at.client, "max.poll.interval.ms")).ns;
+  return record_ns == 0 ? at.now : std::max<int64_t>(1, poll_ns / record_ns / 3);
+}
+
+int64_t time_for_a_poll(const Place& at) {
+  const int64_t records = client_integer(*at.client, "max.poll.records");
+  return std::min<int64_t>(2 * slowest_record(at.trouble).to_ms() * records, INT32_MAX);
+}
+
+int64_t largest_record(const Place& at) {
+  int64_t bytes = 0;
+  for (const Client& each : at.trouble.scenario.clients)
+    if (at.trouble.clients.contains(each.id)) bytes = std::max(bytes, each.value_size.max);
+  return at.now > bytes + 1000 ? at.now : 2 * bytes;
+}
+
+// --- changes ---
+
+Change set(Change::Owner owner, std::string_view setting, std::string_view text) {
+  return {Change::kSet, owner, setting, text};
+}
+Change lower(Change::Owner owner, std::string_view setting, Number number) {
+  return {Change::kLower, owner, setting, {}, std::move(number)};
+}
+Change raise(Change::Owner owner, std::string_view setting, Number number) {
+  return {Change::kRaise, owner, setting, {}, std::move(number)};
+}
+Change shape(std::string_view setting, Change::Shape shape) {
+  return {.move = Change::kShape, .setting = setting, .shape = shape};
+}
+Change companion(Change change) {
+  change.is_companion = true;
+  return change;
+}
+
+// clang-format off
+std::vector<Remedy> for_losses() {
+  const Change all = set(kProducers, "acks", "all");
+  const Change idempotent = set(kProducers, "enable.idempotence", "true");
+  const Change two_in_sync = shape("min.insync.replicas", &two_copies_for_an_ack);
+  const Change replicas = shape("replication.factor", &more_replicas);
+  const Change flush = set(kTopics, "flush.messages", "1");
+  const Change earliest = set(kConsumers, "auto.offset.reset", "earliest");
+  return {
+      {kNoAcks, "", {all}},
+      {kNoAcks, "", {all, two_in_sync}},
+      {kLeaderOnly, "", {all}},
+      {kLeaderOnly, "", {all, two_in_sync}},
+      {kLeaderOnly, "", {all, companion(idempotent)}},
+      {kUncleanElection, "", {set(kTopics, "unclean.leader.election.enable", "false")}},
+      {kUncleanElection, "", {all, two_in_sync}},
+      {kSingleCopy, "", {all, two_in_sync}},
+      {kSingleCopy, "", {all, replicas, two_in_sync}},
+      {kNotFlushed, "", {flush}},
+      {kNotFlushed, "", {all, replicas}},
+      {kNotFlushed, "", {all, flush}},
+      {kCopiesLost, "", {replicas}},
+      {kCopiesLost, "", {all, replicas, two_in_sync}},
+      {kRetention, "", {shape("message.timestamp.type", &stamps_of_the_broker)}},
+      {kRetention, "retention.ms", {raise(kTopics, "retention.ms", past_the_run())}},
+      {kRetention, "retention.bytes", {shape("retention.bytes", &more_retained_bytes)}},
+      {kRetention, "", {shape("consumers", &twice_the_members)}},
+      {kReset, "", {earliest}},
+      {kOffsetsExpired, "", {raise(kCluster, "offsets.retention.minutes", past_the_run(60'000))}},
+      {kOffsetsExpired, "", {earliest}},
+      {kOffsetsLost, "", {shape("offsets.topic.replication.factor", &three_internal_replicas)}},
+      {kOffsetsLost, "", {earliest}},
+      {kEarlyCommit, "", {set(kConsumers, "application.commit", "after")}, "commit after the work"},
+      {kGivenUp, "", {raise(kCluster, "group.share.delivery.count.limit", fixed(10))}},
+      {kGivenUp, "", {raise(kCluster, "group.share.record.lock.duration.ms", fixed(60'000))}},
+  };
+}
+
+std::vector<Remedy> for_duplicates_and_failures() {
+  const Change in_flight = lower(kProducers, "max.in.flight.requests.per.connection", fixed(5));
+  const Change patient = raise(kProducers, "delivery.timeout.ms", past_the_stall(120'000));
+  const Change retries = raise(kProducers, "retries", fixed(INT32_MAX));
+  return {
+      {kRetried, "", {set(kProducers, "enable.idempotence", "true"), set(kProducers, "acks", "all"), in_flight}},
+      {kRetried, "", {lower(kProducers, "max.in.flight.requests.per.connection", fixed(1))}},
+      {kAtLeastOnce, "", {set(kStreams, "processing.guarantee", "exactly_once_v2")}},
+      {kUncommitted, "auto.commit.interval.ms", {lower(kConsumers, "auto.commit.interval.ms", fixed(500))}},
+      {kUncommitted, "", {raise(kConsumers, "session.timeout.ms", fixed(45'000))}},
+      {kExpired, "", {patient, retries}},
+      {kExpired, "buffer.memory", {raise(kProducers, "buffer.memory", times(8, 32 << 20)), patient}},
+      {kExpired, "max.block.ms", {raise(kProducers, "max.block.ms", past_the_stall(60'000)), patient}},
+      {kDenied, "max.message.bytes", {raise(kTopics, "max.message.bytes", largest_record)}},
+      {kDenied, "max.request.size", {raise(kProducers, "max.request.size", largest_record),
+                                     raise(kTopics, "max.message.bytes", largest_record)}},
+      {kDenied, "message.timestamp.type", {set(kTopics, "message.timestamp.type", "LogAppendTime")}},
+      {kDenied, "message.timestamp.type", {raise(kTopics, "message.timestamp.before.max.ms", fixed(INT64_MAX)),
+                                           raise(kTopics, "message.timestamp.after.max.ms", fixed(INT64_MAX))}},
+      {kDenied, "transactional.id.expiration.ms", {raise(kCluster, "transactional.id.expiration.ms", past_the_run())}},
+      {kDenied, "transaction.timeout.ms", {raise(kTransactional, "transaction.timeout.ms", past_the_run()),
+                                           shape("transaction.max.timeout.ms", &longer_transactions)}},
+      {kDenied, "auto.offset.reset", {set(kConsumers, "auto.offset.reset", "earliest")}},
+      {kDenied, "security.certificates.valid", {shape("security.certificates.renewed", &renewed_in_time)}},
+  };
+}
+
+std::vector<Remedy> for_the_cluster() {
+  const Change controllers = shape("controller.quorum.voters", &dedicated_controllers);
+  const Change fewer = shape("min.insync.replicas", &fewer_copies_for_an_ack);
+  const Change session = lower(kCluster, "broker.session.timeout.ms", two_of("broker.heartbeat.interval.ms", 4000));
+  const Change lag = lower(kCluster, "replica.lag.time.max.ms", two_of("replica.fetch.wait.max.ms", 5000));
+  const Change internal = shape("offsets.topic.replication.factor", &three_internal_replicas);
+  return {
+      {kNoQuorum, "", {controllers}},
+      {kNoQuorum, "", {controllers, fewer}},
+      {kNoLeader, "", {shape("replication.factor", &more_replicas)}},
+      {kNoLeader, "unclean.leader.election.enable", {set(kTopics, "unclean.leader.election.enable", "true")}, "", true},
+      {kNoLeader, "leader.imbalance.check.interval.seconds", {lower(kCluster, "leader.imbalance.check.interval.seconds", fixed(10))}},
+      {kNoLeader, "", {internal}},
+      {kNoCoordinator, "", {internal}},
+      {kTooFewInSync, "", {shape("replication.factor", &more_replicas)}},
+      {kTooFewInSync, "", {fewer}},
+      {kFailover, "broker.session.timeout.ms", {session}},
+      {kFailover, "broker.session.timeout.ms", {raise(kCluster, "broker.session.timeout.ms", fixed(9000))}},
+      {kFailover, "replica.lag.time.max.ms", {lag}},
+      {kDisk, "replica.lag.time.max.ms", {lag}},
+      {kCatchUp, "", {lag}},
+      {kBottleneck, "", {shape("throttle", &throttled_moves)}},
+      {kBottleneck, "", {shape("capacity", &twice_the_resource)}},
+      {kDiskFull, "", {shape("retention.bytes", &retention_that_fits)}},
+      {kDiskFull, "", {shape("disk.capacity", &larger_disks)}},
+      {kRoundTrips, "num.replica.fetchers", {raise(kCluster, "num.replica.fetchers", times(4))}},
+      {kTaskUnassigned, "scheduled.rebalance.max.delay.ms", {shape("scheduled.rebalance.max.delay.ms", &no_rebalance_delay)},
+       "a shorter scheduled.rebalance.max.delay.ms, at the price of more rebalances"},
+  };
+}
+
+std::vector<Remedy> for_clients() {
+  const Change session = lower(kConsumers, "session.timeout.ms", short_session);
+  const Change longer_session = raise(kConsumers, "session.timeout.ms", fixed(45'000));
+  const Change fewer_records = lower(kConsumers, "max.poll.records", records_in_time);
+  const Change new_session = shape("group.consumer.session.timeout.ms", &short_consumer_session);
+  return {
+      {kPollInterval, "", {fewer_records}},
+      {kPollInterval, "", {raise(kConsumers, "max.poll.interval.ms", time_for_a_poll)}},
+      {kDeadMember, "session.timeout.ms", {session}},
+      {kDeadMember, "group.consumer.session.timeout.ms", {new_session}},
+      {kDeadMember, "group.share.record.lock.duration.ms", {lower(kCluster, "group.share.record.lock.duration.ms", fixed(15'000))}},
+      {kRebalance, "session.timeout.ms", {session}},
+      {kRebalance, "group.consumer.session.timeout.ms", {new_session}},
+      {kRebalance, "max.poll.records", {lower(kConsumers, "max.poll.records", fixed(20))}},
+      {kRebalance, kNoSetting, {longer_session}},
+      {kOpenTransaction, "", {lower(kTransactional, "transaction.timeout.ms", fixed(10'000))}},
+      {kSlowReader, "", {shape("consumers", &twice_the_members)}},
+      {kSlowReader, "", {shape("consumers", &four_times_the_members)}},
+      // A shorter timeout causes more retries, and each may store its records again.
+      {kClientWaits, "request.timeout.ms", {lower(kClients, "request.timeout.ms", fixed(5000)),
+                                            companion(set(kProducers, "enable.idempotence", "true"))}},
+      {kClientWaits, "reconnect.backoff.max.ms", {lower(kClients, "reconnect.backoff.max.ms", fixed(1000))}},
+      {kClientWaits, "metadata.max.age.ms", {lower(kClients, "metadata.max.age.ms", fixed(5000))}},
+      {kClientWaits, "linger.ms", {lower(kProducers, "linger.ms", fixed(100))}},
+      {kClientWaits, "fetch.max.wait.ms", {lower(kConsumers, "fetch.max.wait.ms", fixed(500))}},
+      // Half of the default max.request.size.
+      {kRoundTrips, "batch.size", {raise(kProducers, "batch.size", fixed(524'288))}},
+      {kRoundTrips, "max.partition.fetch.bytes", {shape("network.buffer", &larger_socket_buffers),
+                                                  raise(kConsumers, "max.partition.fetch.bytes", fixed(kLargeFetch))}},
+  };
+}
+// clang-format on
+
+}  // namespace
+
+std::vector<const Remedy*> remedies_for(check::Cause::Kind kind, std::string_view setting) {
+  static const std::vector<Remedy> kTable[] = {for_losses(), for_duplicates_and_failures(),
+                                               for_the_cluster(), for_clients()};
+  std::vector<const Remedy*> rows;
+  for (const std::vector<Remedy>& part : kTable)
+    for (const Remedy& row : part)
+      if (row.kind == kind &&
+          (row.setting.empty() || row.setting == (setting.empty() ? kNoSetting : setting)))
+        rows.push_back(&row);
+  return rows;
+}
+
+}  // namespace faultline::scenarios

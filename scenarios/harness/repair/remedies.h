@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// The table that leads from the cause of a harm or stall to the settings that may repair it. `run`,
+// `review` and `reproduce` read it, and each simulates a candidate before it calls that a repair.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "model/stalls/stall.h"
+#include "scenarios/harness/schema/scenario.h"
+
+namespace faultline::scenarios {
+
+// A cause, and what it has harmed.
+struct Trouble {
+  const Scenario& scenario;
+  check::Cause cause;
+  std::set<std::string> clients;
+  std::set<std::string> topics;
+  int64_t length_ms = 0;  // of the longest stall of these clients
+};
+
+// One setting of a remedy. It is left out where the scenario already has such a value.
+struct Change {
+  enum Owner : uint8_t {
+    kCluster,
+    kTopics,
+    kProducers,
+    kConsumers,  // with the other members of their groups
+    kClients,    // both
+    kTransactional,
+    kStreams,
+  };
+  enum Move : uint8_t { kSet, kLower, kRaise, kShape };
+  struct Place {
+    const Trouble& trouble;
+    const Client* client;  // null for other owners
+    int64_t now;           // the present value
+  };
+  using Number = std::function<int64_t(const Place&)>;
+  // Adds what is needed to the repair. Returns false if the scenario cannot have that shape.
+  using Shape = bool (*)(const Trouble&, check::Repair&);
+
+  Move move = kSet;
+  Owner owner = kCluster;
+  std::string_view setting{};  // for clients, as Java's client names it
+  std::string_view text{};     // for kSet
+  Number number{};             // for kLower and kRaise
+  Shape shape = nullptr;
+  bool is_companion = false;  // it applies only to the clients that an earlier change has changed
+};
+
+struct Remedy {
+  check::Cause::Kind kind;
+  std::string_view setting;  // of the cause; empty: any
+  std::vector<Change> changes;
+  std::string_view words{};
+  bool weakens_durability = false;
+};
+
+// Returns the rows for a cause, the most likely first. `setting` has the name of Java's client.
+std::vector<const Remedy*> remedies_for(check::Cause::Kind kind, std::string_view setting);
+
+}  // namespace faultline::scenarios
