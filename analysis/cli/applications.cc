@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/applications.h"
 
+#include <filesystem>
 #include <set>
 #include <utility>
 
@@ -14,11 +15,13 @@
 #include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/schema/json_tree.h"
+#include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/software.h"
 #include "scenarios/harness/schema/workers.h"
 
 #if defined(__linux__) && defined(__x86_64__)
+#include "analysis/real/client_drivers.h"
 #include "analysis/real/guest_software.h"
 #include "scenarios/harness/guest/guest_host.h"
 #endif
@@ -64,13 +67,50 @@ std::string client_of(const std::string& app) {
   return equals == app.npos || equals + 1 == app.size() ? std::string() : app.substr(0, equals);
 }
 
+bool is_folder(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::is_directory(path, error);
+}
+
+// Returns the value of cluster.software for --brokers.
+std::string software_named(const std::string& option) {
+  const bool is_name = option == scenarios::kOwnBroker || scenarios::is_kafka_release(option);
+  return !is_name && is_folder(option) ? "kafka@" + option : option;
+}
+
+std::vector<std::string> libraries_in([[maybe_unused]] const std::string& folder) {
+#if defined(__linux__) && defined(__x86_64__)
+  if (is_folder(folder)) return real::libraries_in(folder);
+#endif
+  return {};
+}
+
+// Returns the value of the key `library` for --clients, or an empty string if it names none.
+std::string library_named(const std::string& option) {
+  if (option == "built-in" || check::library_of(option.substr(0, option.find('@'))) != nullptr)
+    return option;
+  const std::vector<std::string> found = libraries_in(option);
+  return found.size() == 1 ? found.front() + "@" + option : "";
+}
+
+std::string why_no_library(const std::string& option) {
+  if (!is_folder(option))
+    return "expected java, librdkafka, kafka-python or built-in, and no folder has this name";
+  if (host_here(false) == nullptr) return why_no_host("a real client library");
+  const std::vector<std::string> found = libraries_in(option);
+  if (found.empty())
+    return "no library was found; expected a folder that contains kafka/, confluent_kafka/ or "
+           "kafka-clients-VERSION.jar, a virtual environment, or a release of Kafka";
+  return fmt::format("it contains {}; write LIBRARY@FOLDER", check::list_text(found));
+}
+
 // Lets the scenario start its brokers. Reports on the console why it cannot.
 std::expected<void, Exit> permit_brokers(scenarios::Scenario& scenario, const Console& console) {
   const ApplicationRights& rights = console.applications;
   const std::string& software = scenario.cluster.software;
   if (scenario.cluster.has_own_brokers()) return {};
-  const bool is_release = scenarios::is_kafka_release(software);
-  if (!is_release && !rights.allow_commands && software != rights.brokers)
+  const bool is_release = !scenarios::needs_permission(software);
+  if (!is_release && !rights.allow_commands && software != software_named(rights.brokers))
     return refuse(console, fmt::format("cluster.software is a program of this machine: {}\n"
                                        "  --allow-commands lets it start",
                                        software));
@@ -92,14 +132,22 @@ std::expected<void, Exit> permit_brokers(scenarios::Scenario& scenario, const Co
   return {};
 }
 
-// The shipped drivers need no permission.
+// The shipped drivers need no permission, but the code in a folder does.
 std::expected<void, Exit> find_libraries(scenarios::Scenario& scenario, const Console& console) {
   for (const scenarios::Client& client : scenario.clients) {
     if (client.library == scenarios::ClientLibrary::kBuiltIn) continue;
-    if (scenario.host == nullptr) scenario.host = host_here(console.applications.allow_commands);
+    const ApplicationRights& rights = console.applications;
+    const bool has_folder = !client.library_folder.empty();
+    if (has_folder && !rights.allow_commands &&
+        library_with_folder(client) != library_named(rights.clients))
+      return refuse(console, fmt::format("client \"{}\" runs the code in the folder {}\n"
+                                         "  --allow-commands permits it",
+                                         client.id, client.library_folder));
+    if (scenario.host == nullptr || has_folder)
+      scenario.host = host_here(rights.allow_commands || has_folder);
     if (scenario.host == nullptr)
       return refuse(console, why_no_host("a real client library (--clients, library)"));
-    const std::string why = scenario.host->why_no_library(client.library);
+    const std::string why = scenario.host->why_no_library(client);
     if (why.empty()) continue;
     console.complain("faultline: " + why + "\n");
     return std::unexpected(Exit::kNoInput);
@@ -130,11 +178,12 @@ std::string apps_again(const Console& console) {
 
 std::string permission_for(const scenarios::Scenario& scenario) {
   const auto needs_permission = [](const scenarios::Cluster& cluster) {
-    return (!cluster.has_own_brokers() && !scenarios::is_kafka_release(cluster.software)) ||
+    return scenarios::needs_permission(cluster.software) ||
            !scenarios::guarded_settings(cluster).empty();
   };
-  const bool has_commands =
-      std::ranges::count(scenario.clients, ClientType::kApplication, &scenarios::Client::type) > 0;
+  const bool has_commands = std::ranges::any_of(scenario.clients, [](const auto& client) {
+    return client.type == ClientType::kApplication || !client.library_folder.empty();
+  });
   return has_commands || std::ranges::any_of(parts_of(scenario), needs_permission,
                                              &scenarios::Scenario::cluster)
              ? " --allow-commands"
@@ -177,13 +226,18 @@ std::expected<std::vector<scenarios::Override>, Exit> app_overrides(const Consol
                   "cluster.brokers=" +
                       brokers);
   if (!console.applications.brokers.empty())
-    overrides.push_back({.path = "cluster.software",
-                         .value = scenarios::json_quoted(console.applications.brokers),
-                         .option = "--brokers"});
+    overrides.push_back(
+        {.path = "cluster.software",
+         .value = scenarios::json_quoted(software_named(console.applications.brokers)),
+         .option = "--brokers"});
+  if (const std::string& clients = console.applications.clients;
+      !clients.empty() && library_named(clients).empty())
+    return refuse(console, fmt::format("--clients {}: {}", clients, why_no_library(clients)));
   if (!console.applications.clients.empty())
-    overrides.push_back({.path = "clients[every=simulated].library",
-                         .value = scenarios::json_quoted(console.applications.clients),
-                         .option = "--clients"});
+    overrides.push_back(
+        {.path = "clients[every=simulated].library",
+         .value = scenarios::json_quoted(library_named(console.applications.clients)),
+         .option = "--clients"});
   if (!console.applications.copy_limit.empty())
     overrides.push_back({.path = "files.copy_limit",
                          .value = scenarios::json_quoted(console.applications.copy_limit),

@@ -176,6 +176,9 @@ std::expected<Job, Exit> prepare(const CheckOptions& options, const Console& con
   auto symptom = read_symptom(job->results.symptom, job->scenario, console);
   if (!symptom) return std::unexpected(symptom.error());
   job->symptom = std::move(*symptom);
+  // The limit makes a run that cannot show this symptom count as not tested.
+  if (job->symptom && job->symptom->kind == &check::kind_of(&check::Harm::unrecovered))
+    job->scenario.expect.harm_max[&check::Harm::unrecovered] = 0;
   if (const Exit exit = set_limits(options, *job, console); exit != Exit::kHeld)
     return std::unexpected(exit);
   return job;
@@ -304,10 +307,13 @@ void show_crashes(const Job& job, const search::Summary& summary, const Console&
 void record_failures(const CheckOptions& options, const Job& job, const search::Summary& summary,
                      const Console& console) {
   if (options.out.empty() || summary.groups.empty()) return;
+  search::PlayOptions play_options;
+  if (job.symptom) ask_for(*job.symptom, job.scenario, play_options);
   for (const search::Group& group : summary.groups)
     for (const uint64_t seed : group.seeds) {
       if (!job.results.outcomes.at(seed).crash.empty()) continue;
-      const Result<> recorded = search::record_failure(job.scenario, seed, options.out);
+      const Result<> recorded =
+          search::record_failure(job.scenario, seed, options.out, play_options);
       if (recorded) continue;
       console.complain(fmt::format("faultline: cannot write the run of seed {} to {}: {}\n", seed,
                                    options.out, recorded.error().detail));
@@ -316,8 +322,9 @@ void record_failures(const CheckOptions& options, const Job& job, const search::
   if (options.fingerprints || options.json) return;
   const uint64_t first = summary.groups.front().seeds.front();
   const std::string run = options.out + "/" + search::run_file_name(job.scenario.name, first);
-  console.print(fmt::format("  next      faultline {} {}\n",
-                            job.scenario.sites.empty() ? "why" : "replay", shell_quoted(run)));
+  console.print(fmt::format("  next      faultline {} {}{}\n",
+                            job.scenario.sites.empty() ? "why" : "replay", shell_quoted(run),
+                            permission_for(job.scenario)));
 }
 
 // Returns the limit that --resume needs again if the seeds have no end.

@@ -41,8 +41,11 @@ Your own programs as clients (see docs/applications.md):
   --allow-commands            permit the scenario to start the programs that it names
   --copy-limit SIZE           how much of your existing files a run may copy to change them (1GiB)
 
+A real client library (see docs/libraries.md):
+  --clients LIBRARY           java, librdkafka, kafka-python, or a folder with one of them
+
 Apache Kafka in simulated time (see docs/real-brokers.md):
-  --brokers SOFTWARE          kafka, a release such as kafka-4.1.0, or a command that starts a broker
+  --brokers SOFTWARE          kafka, a release such as kafka-4.1.0, its folder, or a command
 )";
 
 // The options of each verb, filled in by CLI11.
@@ -260,7 +263,9 @@ void add_compare(CLI::App& app, CompareOptions& options) {
   verb->add_option("FILE", options.file, "Scenario, cluster plan or recorded run")->required();
   verb->add_option("OTHER", options.other, "File for the second side [the same file]");
   add_sets(*verb, options.sets);
-  verb->add_option("--versus", options.versus, "Override PATH=VALUE on the second side only")
+  verb->add_option("--versus", options.versus,
+                   "Override PATH=VALUE on the second side only; clients=LIBRARY and "
+                   "brokers=SOFTWARE replace --clients and --brokers")
       ->expected(1)
       ->take_all();
   verb->add_option("--seeds", options.seeds, "A..B, inclusive")->capture_default_str();
@@ -365,6 +370,8 @@ void add_explanations(CLI::App& app, Parsed& parsed) {
   shrink->add_option("--budget", parsed.shrink.budget, "Stop after this time")
       ->capture_default_str();
   shrink->add_option("-o,--out", parsed.shrink.out, "Write the scenario to this file");
+  shrink->add_option("--test", parsed.shrink.test,
+                     "Write a regression test to this file; it fails until the bug is fixed");
 }
 
 void add_metrics(CLI::App& app, MetricsOptions& options) {
@@ -621,12 +628,12 @@ void add_program_options(CLI::App& app, ApplicationRights& rights) {
                  "The total size of the existing files that a run may copy in order to change "
                  "them (default: 1GiB)");
   app.add_option("--brokers", rights.brokers,
-                 "Software of the brokers, instead of cluster.software: kafka, kafka-4.1.0 or a "
+                 "Software of the brokers, instead of cluster.software: kafka, kafka-4.1.0, the "
+                 "folder of a release, or a "
                  "command. Simulated time; `run --on` uses real time");
   app.add_option("--clients", rights.clients,
                  "The real library that plays all producers, consumers and processors: java, "
-                 "librdkafka or kafka-python")
-      ->check(CLI::IsMember({"java", "librdkafka", "kafka-python", "built-in"}).description(""));
+                 "librdkafka, kafka-python, or a folder with one of them");
 }
 
 Exit run_verb(const CLI::App& app, const Parsed& parsed, const Console& console) {

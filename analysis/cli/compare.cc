@@ -37,13 +37,35 @@ struct Side {
   std::optional<symptom::Symptom> symptom;
 };
 
+// Returns the option that "clients=FOLDER" or "brokers=kafka-4.1" replaces; null for other values.
+std::string* software_option(std::string_view set, ApplicationRights& rights) {
+  if (set.starts_with("brokers=")) return &rights.brokers;
+  return set.starts_with("clients=") && !set.contains('[') ? &rights.clients : nullptr;
+}
+
+// Returns the options of the first side that --versus replaces, in its form.
+std::vector<std::string> replaced_software(const CompareOptions& options,
+                                           ApplicationRights rights) {
+  std::vector<std::string> sets;
+  for (const std::string& set : options.versus)
+    if (const std::string* const software = software_option(set, rights);
+        software != nullptr && !software->empty())
+      sets.push_back(set.substr(0, set.find('=') + 1) + *software);
+  return sets;
+}
+
 std::expected<Side, Exit> prepare(const CompareOptions& options, bool is_second,
                                   const search::SeedPlan& seeds, const Console& console) {
   Side side;
   std::vector<std::string> sets = options.sets;
-  if (is_second) sets.insert(sets.end(), options.versus.begin(), options.versus.end());
+  Console own_console = console;
+  for (const std::string& set : is_second ? options.versus : std::vector<std::string>())
+    if (std::string* const software = software_option(set, own_console.applications))
+      *software = set.substr(set.find('=') + 1);
+    else
+      sets.push_back(set);
   const std::string& file = is_second && !options.other.empty() ? options.other : options.file;
-  auto scenario = load_scenario(file, sets, console);
+  auto scenario = load_scenario(file, sets, own_console);
   if (!scenario) return std::unexpected(scenario.error());
   side.scenario = std::move(*scenario);
   auto symptom = read_symptom(options.symptom, side.scenario, console);
@@ -51,7 +73,9 @@ std::expected<Side, Exit> prepare(const CompareOptions& options, bool is_second,
   side.symptom = std::move(*symptom);
   side.results.seeds = seeds;
   if (!options.other.empty()) side.name = file;
-  const std::vector<std::string>& own = is_second ? options.versus : options.sets;
+  std::vector<std::string> own =
+      is_second ? options.versus : replaced_software(options, console.applications);
+  if (!is_second) own.insert(own.end(), options.sets.begin(), options.sets.end());
   for (const std::string& set : own) side.name += (side.name.empty() ? "" : " ") + shown_set(set);
   if (side.name.empty()) side.name = "as in the file";
   return side;
@@ -145,9 +169,9 @@ std::string condition_text(const std::vector<std::string>& own) {
 }
 
 // The condition of the first side. It omits the settings that both sides share.
-std::string first_condition_text(const CompareOptions& options) {
+std::string first_condition_text(const CompareOptions& options, const Console& console) {
   const auto key = [](const std::string& set) { return set.substr(0, set.find('=')); };
-  std::vector<std::string> own;
+  std::vector<std::string> own = replaced_software(options, console.applications);
   for (const std::string& set : options.sets)
     if (std::ranges::count(options.versus, key(set), key) > 0) own.push_back(set);
   if (!own.empty() || options.sets.empty()) return condition_text(own);
@@ -261,7 +285,7 @@ Exit compare(const CompareOptions& options, const Console& console) {
                     scenarios::json_quoted(sides[1].name), comparison_json(lines),
                     rules_name(sides[0].scenario.rules), rules_name(sides[1].scenario.rules)));
   } else {
-    std::string left = first_condition_text(options);
+    std::string left = first_condition_text(options, console);
     std::string right = condition_text(options.versus);
     if (!options.other.empty() || left == right) {  // two files, or the same setting of two clients
       left = "with " + sides[0].name;

@@ -216,10 +216,10 @@ class GoingOn {
     options.keep_going = [end] { return std::chrono::steady_clock::now() < end; };
     const bool is_violation = bug.signature.starts_with(shrink::property_of(bug.signature));
     if (!is_violation) {  // the run violates nothing, but is unexpected
-      options.symptom = bug.signature;
-      options.shows = [this](const Scenario&, const scenarios::RunResult& run) {
-        return run.report.verdict != check::Verdict::kViolated &&
-               !scenarios::is_as_expected(plan_.scenario, run.report);
+      options.failures = [&](const Scenario&, const scenarios::RunResult& run) {
+        const bool has_failed = run.report.verdict != check::Verdict::kViolated &&
+                                !scenarios::is_as_expected(plan_.scenario, run.report);
+        return check::Failures(has_failed ? 1 : 0, {bug.signature});
       };
     }
     Result<shrink::Shrunk> shrunk = shrink::shrink(parsed.scenario, parsed.scenario.seed, options);

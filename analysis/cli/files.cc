@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "analysis/explain/why/recorded_run.h"
+#include "analysis/search/outcome.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/software.h"
 
@@ -86,7 +87,7 @@ std::expected<Past, Exit> load_past(const std::string& path, std::optional<uint6
   warn_of_unplayed_options(run->info.scenario, path, console);
   auto permitted = with_applications(std::move(*scenario), console);
   if (!permitted) return std::unexpected(permitted.error());
-  return Past{std::move(*permitted), run->info.seed};
+  return Past{std::move(*permitted), run->info.seed, search::failure_in(run->info)};
 }
 
 }  // namespace faultline::cli

@@ -11,6 +11,7 @@
 #include "analysis/cli/source.h"
 #include "analysis/cli/verbs.h"
 #include "broker/base/result.h"
+#include "model/check/failure.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/trace/run_file.h"
 
@@ -45,6 +46,7 @@ std::expected<sim::RunFile, Exit> load_whole_run(Source source, std::optional<ui
 struct Past {
   scenarios::Scenario scenario;
   uint64_t seed = 0;
+  check::Failure failure{};  // for which it was recorded; may be empty
 };
 std::expected<Past, Exit> load_past(const std::string& path, std::optional<uint64_t> seed,
                                     const Console& console, std::span<const std::string> sets = {});

@@ -6,19 +6,30 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "analysis/search/outcome.h"
 #include "broker/history/programs.h"
+#include "model/state/event_bus.h"
 #include "sim/trace/input_events.h"
 
 namespace faultline::cli {
 
 static_assert(history::FileRead::kType.id == sim::kInputKind);
 
-FilesRead::FilesRead(const sim::EventLog& events) {
-  for (uint64_t i = events.first_index(); i < events.end_index(); ++i) on_event(events.at(i));
+FilesRead::FilesRead(const sim::RunFile& run) {
+  for (uint64_t i = run.events.first_index(); i < run.events.end_index(); ++i)
+    on_event(run.events.at(i));
+  for (const auto& [key, value] : run.info.more)
+    if (key == search::kLibraryKey) libraries_.insert(value);
 }
 
 void FilesRead::on_event(const sim::EventView& event) {
+  check::deliver(event, [this](const history::ClientNamed& named) {
+    if (!named.library.empty()) libraries_.insert(named.library + " " + named.version);
+  });
+  check::deliver(
+      event, [this](const history::BrokerStarted& broker) { brokers_.insert(broker.software); });
   if (event.header.kind != history::FileRead::kType.id) return;
   with_payload<history::FileRead>(event.contents(), [this](const history::FileRead& file) {
     if (!digests_.contains(file.path)) in_order_.push_back(file.path);
@@ -29,9 +40,20 @@ void FilesRead::on_event(const sim::EventView& event) {
 std::vector<std::string> FilesRead::changes_since(const FilesRead& then, bool has_diverged) const {
   constexpr size_t kLookedAtMax = 10;
   std::vector<std::string> changes;
+  for (const auto versions : {&FilesRead::libraries_, &FilesRead::brokers_})
+    if (!(then.*versions).empty() && !(this->*versions).empty() &&
+        then.*versions != this->*versions)
+      changes.push_back(fmt::format("it was recorded with {}, and replayed with {}",
+                                    fmt::join(then.*versions, " and "),
+                                    fmt::join(this->*versions, " and ")));
+  const bool has_other_version = !changes.empty();
   std::vector<std::string> looked_at;
   std::error_code ignored;
   for (const auto& [path, digest] : then.digests_) {
+    // Another version changes hundreds of its own files.
+    if (has_other_version && (path.contains("/tmp/library") || path.contains("/site-packages/") ||
+                              path.ends_with(".jar")))
+      continue;
     const auto now = digests_.find(path);
     const bool is_file = !path.starts_with('<');
     if (now != digests_.end() && now->second != digest)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// FilesRead: the inputs of a run. These are the files that its programs have read and, named in
-// angle brackets, properties of the machine.
+// FilesRead: the inputs of a run. These are the files that its programs have read, the versions
+// of libraries and brokers and, named in angle brackets, properties of the machine.
 #pragma once
 
 #include <cstdint>
@@ -9,15 +9,14 @@
 #include <string>
 #include <vector>
 
-#include "sim/trace/event_log.h"
-#include "sim/trace/recorder.h"
+#include "sim/trace/run_file.h"
 
 namespace faultline::cli {
 
 class FilesRead final : public sim::EventObserver {
  public:
   FilesRead() = default;
-  explicit FilesRead(const sim::EventLog& events);
+  explicit FilesRead(const sim::RunFile& run);
 
   void on_event(const sim::EventView& event) override;
   // Returns a sentence for each input that has changed or disappeared since the run `then`. If
@@ -28,6 +27,8 @@ class FilesRead final : public sim::EventObserver {
  private:
   std::map<std::string, std::set<uint64_t>> digests_;  // by path
   std::vector<std::string> in_order_;
+  std::set<std::string> libraries_;
+  std::set<std::string> brokers_;
 };
 
 }  // namespace faultline::cli

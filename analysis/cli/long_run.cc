@@ -16,6 +16,8 @@ namespace {
 // Other commands finish their current run after Ctrl-C, and may start another to save a result.
 // NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables)
 int long_runs = 0;
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables)
+std::optional<std::chrono::steady_clock::time_point> time_limit;
 
 // Returns the number behind `key` in a file of the kernel, or 0.
 double kernel_number(const std::string& path, std::string_view key) {
@@ -78,7 +80,14 @@ LongRun::LongRun(const Console& console) : line_(console) { ++long_runs; }
 
 LongRun::~LongRun() { --long_runs; }
 
-bool LongRun::is_interrupted() { return long_runs > 0 && InterruptGuard::was_interrupted(); }
+TimeLimit::TimeLimit(std::chrono::steady_clock::time_point end) { time_limit = end; }
+
+TimeLimit::~TimeLimit() { time_limit.reset(); }
+
+bool LongRun::is_interrupted() {
+  return ((long_runs > 0 || time_limit) && InterruptGuard::was_interrupted()) ||
+         (time_limit && std::chrono::steady_clock::now() >= *time_limit);
+}
 
 bool LongRun::goes_on(const scenarios::RunProgress& progress) {
   line_.show([&](int64_t elapsed_ms) {

@@ -3,6 +3,8 @@
 // Ctrl-C.
 #pragma once
 
+#include <chrono>
+
 #include "analysis/cli/interrupt.h"
 #include "analysis/cli/waiting_line.h"
 #include "scenarios/harness/run/simulation.h"
@@ -13,6 +15,15 @@ namespace faultline::cli {
 // scale then, and also if a run has so many records that it is slow.
 void warn_of_size(const scenarios::Scenario& scenario, size_t runs, bool keeps_events,
                   const Console& console);
+
+// While it exists, Ctrl-C or the end of a time makes LongRun::is_interrupted() true.
+class TimeLimit {
+ public:
+  explicit TimeLimit(std::chrono::steady_clock::time_point end);
+  ~TimeLimit();
+  TimeLimit(const TimeLimit&) = delete;
+  TimeLimit& operator=(const TimeLimit&) = delete;
+};
 
 class LongRun {
  public:

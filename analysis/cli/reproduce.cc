@@ -13,6 +13,7 @@
 #include "analysis/cli/interrupt.h"
 #include "analysis/cli/reproduce_options.h"
 #include "analysis/cli/reproduce_text.h"
+#include "analysis/cli/symptom_option.h"
 #include "analysis/cli/waiting_line.h"
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/incident/moment.h"
@@ -139,8 +140,7 @@ std::string smaller(const incident::Match& match) {
   const Moment end = std::chrono::steady_clock::now() + kLongest;
   const symptom::Symptom symptom{.word = match.story.word, .who = match.stage.felt_by, .topic = {}};
   shrink::ShrinkOptions options;
-  options.shows = symptom::at_least_half(symptom, match.felt);
-  options.symptom = to_string(symptom);
+  ask_for(symptom, options);
   options.keep_going = [end] {
     return std::chrono::steady_clock::now() < end && !InterruptGuard::was_interrupted();
   };

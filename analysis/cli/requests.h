@@ -19,7 +19,8 @@ std::string message_line(const sim::EventPrinter& printer, const why::Passage& p
                          const why::Exchange& exchange, bool json);
 
 // Prints each message at the time at which it is written. `selection.kind` is the name of an API,
-// in any letter case; `selection.node` is the sender or the receiver.
+// in any letter case; `selection.node` is the sender or the receiver. If the run has programs,
+// prints only their messages.
 Exit print_requests(const sim::RunFile& run, const sim::Selection& selection, bool json,
                     const Console& console);
 

@@ -15,6 +15,7 @@
 #include "analysis/cli/verbs.h"
 #include "analysis/cli/verdict_text.h"
 #include "analysis/explain/report/cluster_story.h"
+#include "analysis/explain/symptom/symptom.h"
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/search/crash.h"
 #include "analysis/search/outcome.h"
@@ -190,9 +191,18 @@ static std::string recorded_by(const std::string& build) {
 
 // Says whether a replay that has diverged still shows what the recorded run was kept for.
 static std::string finding_in_replay(const sim::RunInfo& recorded,
-                                     const check::CheckReport& report) {
-  const std::vector<std::string> found = shrink::signatures_of(report);
-  if (found.empty()) return "no finding";
+                                     const scenarios::Scenario& scenario,
+                                     const scenarios::RunResult& result) {
+  const check::Failure then = search::failure_in(recorded);
+  const std::optional<symptom::Symptom> symptom = symptom::symptom_of(then);
+  const check::Failures now = symptom ? symptom::failures_of(*symptom, scenario, result)
+                                      : shrink::failures_of(result.report, then.effect);
+  if (!now.empty())
+    return std::ranges::any_of(now, [&](const check::Failure& each) { return each.is_like(then); })
+               ? "the same finding: " + then.effect
+               : fmt::format("another finding: {}, for another client or cause", then.effect);
+  const std::vector<std::string> found = shrink::signatures_of(result.report);
+  if (found.empty() || symptom) return "no finding";
   const auto first =
       std::ranges::find_if(recorded.more, [](const auto& each) { return each.first == "finding"; });
   if (first == recorded.more.end()) return "a finding: " + found.front();
@@ -268,18 +278,18 @@ Exit replay(const ReplayOptions& options, const Console& console) {
   if (!options.json) console.print(verdict_text(scenario->name, result, console));
   const bool is_same =
       result.recorder->fingerprint() == recorded_run->info.fingerprint && result.replay_on_track;
-  std::ranges::move(files.changes_since(FilesRead(recorded_run->events), !is_same),
+  std::ranges::move(files.changes_since(FilesRead(*recorded_run), !is_same),
                     std::back_inserter(changes));
-  const std::string finding = finding_in_replay(recorded_run->info, result.report);
+  const std::string finding = finding_in_replay(recorded_run->info, *scenario, result);
   if (options.json)
     console.print(add_replay(add_queues(search::run_json(scenario->name, result), queues.list()),
                              is_same, finding, changes));
   if (!is_same) {
     console.complain(fmt::format(
         "faultline: the replay diverged from the recorded run, {}\n  it is another run, with {}\n{}"
-        "  to see where: faultline run SCENARIO --seed {} --out NEW; faultline diff {} NEW\n{}",
+        "  to see where: faultline run SCENARIO --seed {}{} --out NEW; faultline diff {} NEW\n{}",
         recorded_run->info.fingerprint.to_string(), finding, recorded_by(recorded_run->info.build),
-        recorded_run->info.seed, shell_quoted(options.run),
+        recorded_run->info.seed, apps_again(console), shell_quoted(options.run),
         changes.empty() && scenario->host != nullptr ? kUnlistedInputs : indented(changes)));
     return Exit::kDiverged;
   }

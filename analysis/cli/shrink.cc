@@ -8,6 +8,8 @@
 
 #include "analysis/cli/files.h"
 #include "analysis/cli/interrupt.h"
+#include "analysis/cli/long_run.h"
+#include "analysis/cli/regression.h"
 #include "analysis/cli/symptom_option.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/cli/verdict_text.h"
@@ -21,6 +23,7 @@ namespace faultline::cli {
 namespace {
 
 using Clock = std::chrono::steady_clock;
+constexpr std::chrono::seconds kFirstRunTime{10};
 
 size_t records_per_second(const scenarios::Scenario& scenario) {
   size_t rate = 0;
@@ -30,126 +33,158 @@ size_t records_per_second(const scenarios::Scenario& scenario) {
   return rate;
 }
 
-std::string size_text(const scenarios::Scenario& scenario, size_t faults) {
+std::string size_text(const scenarios::Scenario& scenario, size_t faults, size_t errors) {
   const size_t rate = records_per_second(scenario);
-  return fmt::format("{} fault{}, {} client{}, {} record{} per second for {}", faults,
-                     faults == 1 ? "" : "s", scenario.clients.size(),
-                     scenario.clients.size() == 1 ? "" : "s", rate, rate == 1 ? "" : "s",
+  const auto counted = [](size_t count, const char* noun) {
+    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+  };
+  return fmt::format("{}, {}{}, {}for {}", counted(faults, "fault"),
+                     errors == 0 ? "" : counted(errors, "error") + ", ",
+                     counted(scenario.clients.size(), "client"),
+                     rate == 0 ? "" : counted(rate, "record") + " per second ",
                      scenarios::format_duration(scenario.time));
 }
 
-// Keeps at least half of the original amount. Otherwise hours of records would shrink to a single
-// one that was in flight.
-// Without a symptom or a broken promise, it keeps the worst harm or stall.
-void keep_half(std::optional<symptom::Symptom> symptom, const Past& failure,
-               shrink::ShrinkOptions& options) {
-  if (!symptom && (!options.property.empty() || !failure.scenario.expect.violated.empty())) return;
-  const scenarios::RunResult run =
-      scenarios::run_scenario(failure.scenario, {.seed = failure.seed});
-  if (!symptom) {
-    const check::HarmKind* const worst = check::worst_harm_of(run.report);
-    if (run.report.verdict == check::Verdict::kViolated ||
-        (worst == nullptr && run.report.stalls.empty()))
-      return;
-    symptom = worst != nullptr
-                  ? symptom::symptom_of(*worst)
-                  : symptom::Symptom{.word = symptom::Word::kStuck, .is_any_stall = true};
-  }
-  const std::vector<symptom::Observation> all = symptom::felt(*symptom, failure.scenario, run);
-  options.symptom = symptom::to_string(*symptom);
-  options.shows =
-      symptom::at_least_half(*symptom, all.empty() ? symptom::Observation{} : all.front());
+std::string size_text(const scenarios::Scenario& scenario) {
+  return size_text(scenario, scenario.faults.timeline.size(), scenario.errors.size());
 }
 
-std::string summary_text(const Past& failure, const shrink::Shrunk& shrunk, double seconds) {
+// Without a symptom or a broken promise, returns the worst harm or stall.
+std::optional<symptom::Symptom> unasked_symptom(const Past& past,
+                                                const check::CheckReport& report) {
+  if (auto recorded = symptom::symptom_of(past.failure)) return recorded;
+  const check::HarmKind* const worst = check::worst_harm_of(report);
+  if (!past.scenario.expect.violated.empty() || report.verdict == check::Verdict::kViolated)
+    return std::nullopt;
+  // As in `why`, what a program has left unread only follows from its failure to recover.
+  const bool has_hung = std::ranges::any_of(report.account, [](const check::ClientAccount& each) {
+    return each.has_spoken && each.harm().unrecovered > 0;
+  });
+  if (has_hung && (worst == nullptr || worst->rank >= check::Rank::kFailure ||
+                   worst->count == &check::Harm::never_processed))
+    return symptom::symptom_of(check::kind_of(&check::Harm::unrecovered));
+  if (worst != nullptr) return symptom::symptom_of(*worst);
+  if (report.stalls.empty()) return std::nullopt;
+  return symptom::Symptom{.word = symptom::Word::kStuck, .is_any_stall = true};
+}
+
+std::string summary_text(const Past& past, const shrink::Shrunk& shrunk, double seconds,
+                         const Console& console) {
   const std::string_view end = shrunk.is_minimal ? "each remaining fault is necessary"
                                : InterruptGuard::was_interrupted()
                                    ? "interrupted, more may be possible"
                                    : "stopped by the time limit, more may be possible";
-  const bool is_violation = shrunk.scenario.expect.verdict == scenarios::Verdict::kViolated;
-  const std::string remark =
-      shrunk.is_lasting || !is_violation
-          ? ""
-          : fmt::format("  remark    the run does not fail if it has {} more to settle\n",
-                        scenarios::format_duration(shrink::kMoreTime));
-  return fmt::format(
+  std::string text = fmt::format(
       "SHRUNK    {}  seed {}  {}\n"
       "  from      {}\n"
       "  to        {}\n"
-      "  by        {} runs in {:.1f} s; {}\n{}",
-      failure.scenario.name, failure.seed, shrink::words_of(shrunk.signature),
-      size_text(failure.scenario, shrunk.faults_before),
-      size_text(shrunk.scenario, shrunk.scenario.faults.timeline.size()), shrunk.runs, seconds, end,
-      remark);
+      "  by        {} runs in {:.1f} s; {}\n",
+      past.scenario.name, past.seed, shrink::words_of(shrunk.failure.effect),
+      size_text(past.scenario, shrunk.faults_before, shrunk.errors_before),
+      size_text(shrunk.scenario), shrunk.runs, seconds, end);
+  if (!shrunk.failure.because.empty())
+    text += fmt::format("  kept      {}\n", wrapped(shrunk.failure.because, console.columns, 12));
+  if (!shrunk.is_lasting && shrunk.scenario.expect.verdict == scenarios::Verdict::kViolated)
+    text += fmt::format("  remark    the run does not fail if it has {} more to settle\n",
+                        scenarios::format_duration(shrink::kMoreTime));
+  if (!shrunk.report.stalls.empty())
+    text += outcome_text(report::stall_lines(shrunk.report), console);
+  return text;
+}
+
+// Shrinks the run until `end`, with a line of progress.
+Result<shrink::Shrunk> shrink_until(Clock::time_point end, const Past& past,
+                                    std::optional<symptom::Symptom> symptom,
+                                    const ShrinkVerbOptions& options, const Console& console) {
+  // There is no result without the first run, so it gets some time with any budget.
+  std::optional<TimeLimit> limit(std::in_place, std::max(end, Clock::now() + kFirstRunTime));
+  const auto may_run = [] { return !LongRun::is_interrupted(); };
+  const scenarios::RunResult run = scenarios::run_scenario(
+      past.scenario, {.seed = past.seed, .goes_on = [&](const auto&) { return may_run(); }});
+  if (run.stopped_because.ends_with("interrupted"))
+    return fail(ErrorCode::kCancelled,
+                "--budget ended before the first run did; raise it, or shorten until.settle");
+  limit.emplace(end);
+  shrink::ShrinkOptions own{
+      .property = options.property, .preferred = past.failure, .may_run = may_run};
+  if (!symptom && options.property.empty()) symptom = unasked_symptom(past, run.report);
+  if (symptom && symptom::felt(*symptom, past.scenario, run).empty())
+    return fail(ErrorCode::kInvalidArgument,
+                "the run does not show this symptom: " + symptom::to_string(*symptom));
+  if (symptom) ask_for(*symptom, own);
+  WaitingLine line(console, 0);
+  uint64_t runs = 0;
+  std::string smallest = "the faults of the seed";
+  own.keep_going = [&] {
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - Clock::now());
+    line.show([&](int64_t) {
+      return fmt::format("{} runs  {}  at most {} left", runs, smallest, span_text(left.count()));
+    });
+    ++runs;
+    return may_run();
+  };
+  bool has_shrunk = false;
+  const bool is_kept = !options.out.empty() && is_rewritable(options.out);
+  own.on_progress = [&](std::string_view, const auto& scenario, uint64_t) {
+    smallest = size_text(scenario);
+    has_shrunk = true;
+    // SIGKILL leaves the smallest one so far. Errors are reported when the last one is saved.
+    if (is_kept) (void)write_file(options.out, shrink::to_text(scenario));
+  };
+  Result<shrink::Shrunk> shrunk = shrink::shrink(past.scenario, run, own);
+  line.clear();
+  if (shrunk && !has_shrunk && InterruptGuard::was_interrupted())
+    return fail(ErrorCode::kCancelled);
+  return shrunk;
 }
 
 }  // namespace
 
 Exit shrink(const ShrinkVerbOptions& options, const Console& console) {
-  const auto failure = load_past(options.run, options.seed, console);
-  if (!failure) return failure.error();
+  const auto past = load_past(options.run, options.seed, console);
+  if (!past) return past.error();
   const std::optional<Duration> budget = scenarios::parse_duration(options.budget);
   if (!budget || budget->ns <= 0) {
     console.complain(
         fmt::format("faultline: --budget {}: expected a time such as 60s\n", options.budget));
     return Exit::kBadUsage;
   }
-  if (!options.out.empty() && !can_save(options.out, Content::kScenario, console))
-    return Exit::kNoInput;
-  const Clock::time_point begin = Clock::now();
-  const Clock::time_point end = begin + std::chrono::nanoseconds(budget->ns);
-  shrink::ShrinkOptions shrink_options;
-  shrink_options.property = options.property;
-  const auto symptom = read_symptom(options.symptom, failure->scenario, console);
+  if (!options.test.empty() && options.test == options.out) {
+    console.complain("faultline: --test and --out need different files\n");
+    return Exit::kBadUsage;
+  }
+  for (const std::string& file : {options.out, options.test})
+    if (!file.empty() && !can_save(file, Content::kScenario, console)) return Exit::kNoInput;
+  const auto symptom = read_symptom(options.symptom, past->scenario, console);
   if (!symptom) return symptom.error();
-  keep_half(*symptom, *failure, shrink_options);
-  WaitingLine line(console, 0);
-  uint64_t runs = 0;
-  std::string smallest;
-  const bool is_kept = !options.out.empty() && is_rewritable(options.out);
-  shrink_options.keep_going = [&] {
-    const Clock::time_point now = Clock::now();
-    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - now).count();
-    line.show([&](int64_t) {
-      return fmt::format("{} runs  {}  at most {} left", runs,
-                         smallest.empty() ? "the faults of the seed" : smallest, span_text(left));
-    });
-    ++runs;
-    return now < end && !InterruptGuard::was_interrupted();
-  };
-  shrink_options.on_progress = [&](std::string_view, const auto& scenario, uint64_t) {
-    smallest = size_text(scenario, scenario.faults.timeline.size());
-    // SIGKILL leaves the smallest one so far. Errors are reported when the last one is saved.
-    if (is_kept) (void)write_file(options.out, shrink::to_text(scenario));
-  };
+  const Clock::time_point begin = Clock::now();
   const InterruptGuard guard;
   const Result<shrink::Shrunk> shrunk =
-      shrink::shrink(failure->scenario, failure->seed, shrink_options);
-  line.clear();
-  if (!shrunk) {
-    console.complain(fmt::format("faultline: {}: {}\n", options.run, shrunk.error().detail));
-    return Exit::kUnknown;
-  }
+      shrink_until(begin + std::chrono::nanoseconds(budget->ns), *past, *symptom, options, console);
   const Exit exit = InterruptGuard::was_interrupted() ? Exit::kInterrupted : Exit::kHeld;
-  if (exit == Exit::kInterrupted && smallest.empty()) {
-    console.complain("interrupted before a smaller scenario was found\n");
-    return exit;
+  if (!shrunk) {
+    console.complain(exit == Exit::kInterrupted
+                         ? "interrupted before a smaller scenario was found\n"
+                         : fmt::format("faultline: {}: {}\n", options.run, shrunk.error().detail));
+    return exit == Exit::kInterrupted ? exit : Exit::kUnknown;
   }
   const double spent = std::chrono::duration<double>(Clock::now() - begin).count();
   const std::string text = shrink::to_text(shrunk->scenario);
-  std::string summary = summary_text(*failure, *shrunk, spent);
-  const check::CheckReport last =
-      scenarios::run_scenario(shrunk->scenario, {.seed = shrunk->scenario.seed}).report;
-  if (!last.stalls.empty()) summary += outcome_text(report::stall_lines(last), console);
-  if (options.out.empty()) {
+  std::string summary = summary_text(*past, *shrunk, spent, console);
+  if (options.out.empty() && options.test.empty()) {
     console.complain(summary);
     console.print(text);
     return exit;
   }
-  if (!save(options.out, Content::kScenario, text, console)) return Exit::kNoInput;
-  console.print(summary + fmt::format("  see       faultline run {0}{1}; faultline why {0}{1}\n",
-                                      shell_quoted(options.out), permission_for(shrunk->scenario)));
-  return exit;
+  if (!options.out.empty()) {
+    if (!save(options.out, Content::kScenario, text, console)) return Exit::kNoInput;
+    summary += fmt::format("  see       faultline run {0}{1}; faultline why {0}{1}\n",
+                           shell_quoted(options.out), permission_for(shrunk->scenario));
+  }
+  console.print(summary);
+  const Exit written =
+      options.test.empty() ? Exit::kHeld : write_test(*shrunk, options.test, console);
+  return written == Exit::kHeld ? exit : written;
 }
 
 }  // namespace faultline::cli

@@ -30,10 +30,19 @@ std::expected<std::optional<symptom::Symptom>, Exit> read_symptom(
 
 void ask_for(const symptom::Symptom& symptom, const scenarios::Scenario& scenario,
              search::PlayOptions& options) {
-  options.symptom_name = symptom::to_string(symptom);
   options.symptom = [symptom, &scenario](const scenarios::RunResult& run) {
     const std::vector<symptom::Observation> all = symptom::felt(symptom, scenario, run);
-    return all.empty() ? std::string() : symptom::to_text(symptom, all.front());
+    if (all.empty()) return std::optional<check::Failure>();
+    std::optional failure = symptom::failures_of(symptom, scenario, run).front();
+    failure->because = symptom::to_text(symptom, all.front());
+    return failure;
+  };
+}
+
+void ask_for(const symptom::Symptom& symptom, shrink::ShrinkOptions& options) {
+  options.failures = [symptom](const scenarios::Scenario& scenario,
+                               const scenarios::RunResult& run) {
+    return symptom::failures_of(symptom, scenario, run);
   };
 }
 

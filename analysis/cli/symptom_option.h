@@ -10,6 +10,7 @@
 #include "analysis/cli/exit.h"
 #include "analysis/explain/symptom/symptom.h"
 #include "analysis/search/outcome.h"
+#include "analysis/search/shrink/shrink.h"
 
 namespace faultline::cli {
 
@@ -25,5 +26,7 @@ std::expected<std::optional<symptom::Symptom>, Exit> read_symptom(
 // Makes a run fail if and only if it shows the symptom. `scenario` must outlive `options`.
 void ask_for(const symptom::Symptom& symptom, const scenarios::Scenario& scenario,
              search::PlayOptions& options);
+// Makes the symptom the failure that shrinking keeps.
+void ask_for(const symptom::Symptom& symptom, shrink::ShrinkOptions& options);
 
 }  // namespace faultline::cli

@@ -162,6 +162,43 @@ faults:
 until: {time: 40s, settle: 60s}
 expect: {write_silence_max: 30s}
 )"},
+    {"client-bugs", "Does a client library recover from each failure?",
+     "the library: run `faultline check` with --clients and its name or folder", R"(
+cluster: {brokers: 3, controllers: 1}
+topics:
+  orders: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
+  invoices: {replication: 3, config: {min.insync.replicas: 2}}
+clients:  # keep those of the bug report, with its settings
+  - {id: shop, type: producer, topic: orders, rate: 2/s, config: {enable.idempotence: true}}
+  - id: reader
+    type: consumer
+    topic: orders
+    config: {group.id: readers, auto.offset.reset: earliest, max.poll.interval.ms: 60000}
+  - id: helper  # it causes two rebalances
+    type: consumer
+    topic: orders
+    start: 20s
+    stop: 40s
+    config: {group.id: readers, auto.offset.reset: earliest, max.poll.interval.ms: 60000}
+  - id: billing
+    type: processor
+    topic: orders
+    to: invoices
+    config: {group.id: billing, auto.offset.reset: earliest, max.poll.interval.ms: 60000}
+faults:
+  random:
+    profile: swarm  # each seed takes a part of the budget
+    knobs: false
+    errors: 12
+    budget:
+      stop: {count: 2, restart_after: 5s}
+      kill: {count: 2, restart_after: 15s}
+      power_loss: {count: 1, restart_after: 15s}
+      partition: {count: 1, for: 15s}
+      connection_reset: {count: 3}
+until: {time: 60s, settle: 120s}
+expect: {unrecovered_max: 0}
+)"},
     {"slow-broker", "Does one broker with a slow disk delay all writes?",
      "factor: 5, which the disk can still carry", R"(
 scale: auto

@@ -84,6 +84,7 @@ struct ShrinkVerbOptions {
   std::string symptom;           // keep this symptom instead, at least half of it
   std::string budget = "60s";    // real time, not simulated
   std::string out;               // empty: standard output
+  std::string test;              // a file for the regression test; may be empty
 };
 Exit shrink(const ShrinkVerbOptions& options, const Console& console);
 

@@ -19,6 +19,7 @@
 #include "analysis/search/child.h"
 #include "analysis/search/crash.h"
 #include "analysis/search/hunt.h"
+#include "analysis/search/outcome.h"
 #include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/budget.h"
 #include "scenarios/harness/run/knobs.h"
@@ -164,6 +165,7 @@ Exit why(const WhyOptions& options, const Console& console) {
   if (!run) return run.error();
   Result<why::ExplainOptions> explain_options = why::ExplainOptions{.property = options.property};
   std::optional<symptom::Symptom> symptom;
+  if (options.property.empty()) symptom = symptom::symptom_of(search::failure_in(run->info));
   if (!options.symptom.empty() && !why::is_model_run(*run)) {
     const Result<scenarios::Scenario> scenario = why::scenario_of(*run, options.run);
     auto read = read_symptom(
@@ -172,6 +174,8 @@ Exit why(const WhyOptions& options, const Console& console) {
         console);
     if (!read) return read.error();
     symptom = std::move(*read);
+  }
+  if (symptom) {
     explain_options = symptom::to_explain(*run, *symptom);
     if (!explain_options) {
       console.complain(

@@ -155,6 +155,12 @@ scenarios::BrokerSoftware unprepared(const KafkaRelease& release) {
   return software;
 }
 
+// Returns the argument of find_kafka().
+std::string_view version_or_folder(std::string_view software) {
+  return scenarios::kafka_folder(software).empty() ? scenarios::kafka_version(software)
+                                                   : software.substr(software.find('@'));
+}
+
 Result<scenarios::BrokerSoftware> find_release(std::string_view version) {
   TRY_ASSIGN(const KafkaRelease release, find_kafka(version));
   scenarios::BrokerSoftware software = unprepared(release);
@@ -203,7 +209,7 @@ Result<std::string> prepare_release(std::string_view version) {
 Result<scenarios::BrokerSoftware> find_guest_software(const std::string& software) {
   if (software.starts_with(scenarios::kStoreOf)) {
     TRY_ASSIGN(const KafkaRelease release,
-               find_kafka(scenarios::kafka_version(
+               find_kafka(version_or_folder(
                    std::string_view(software).substr(scenarios::kStoreOf.size()))));
     TRY_ASSIGN(const std::string jars, find_store_jars(release));
     return scenarios::BrokerSoftware{.mounts = {{scenarios::kGuestStoreJars, jars}}};
@@ -223,7 +229,7 @@ Result<scenarios::BrokerSoftware> find_guest_software(const std::string& softwar
         prepared
             .emplace(software, is_driver ? find_driver(software.substr(scenarios::kDriverOf.size()),
                                                        cache_folder())
-                                         : find_release(scenarios::kafka_version(software)))
+                                         : find_release(version_or_folder(software)))
             .first;
   return found->second;
 }

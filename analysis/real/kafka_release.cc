@@ -130,7 +130,24 @@ Result<std::string> find_store_jars(const KafkaRelease& release) {
                   release.version, folder.string()));
 }
 
+bool has_jars(const std::string& folder, std::string_view start) {
+  return !kafka_version_in(fs::path(folder) / "libs", start).empty() ||
+         !kafka_version_in(folder, start).empty();
+}
+
+Result<KafkaRelease> find_jars(const std::string& folder, std::string_view start) {
+  TRY_ASSIGN(const std::string java, find_jvm());
+  for (const fs::path& jars : {fs::path(folder) / "libs", fs::path(folder)})
+    if (const std::string found = kafka_version_in(jars, start); !found.empty()) {
+      std::error_code error;
+      return KafkaRelease{found, fs::canonical(jars, error), java, version_of_java(java)};
+    }
+  return fail(ErrorCode::kNotFound,
+              fmt::format("neither {0} nor {0}/libs has a file {1}VERSION.jar", folder, start));
+}
+
 Result<KafkaRelease> find_kafka(std::string_view version) {
+  if (version.starts_with('@')) return find_jars(std::string(version.substr(1)), kKafkaJar);
   TRY_ASSIGN(const std::string java, find_jvm());
   const char* const home = std::getenv("KAFKA_HOME");
   if (version.empty() && home != nullptr && *home != '\0' &&

@@ -19,9 +19,15 @@ struct KafkaRelease {
   std::string name() const { return "Apache Kafka " + version; }
 };
 
-// `version` may be empty (any release), or lack its last number (4.1 finds 4.1.0). Fails with
-// kNotFound and a message that says what is missing, where it was searched for, and how to get it.
+// `version` may be empty (any release), lack its last number (4.1 finds 4.1.0), or be "@FOLDER".
+// Fails with kNotFound and a message that says what is missing, where it was searched for, and how
+// to get it.
 Result<KafkaRelease> find_kafka(std::string_view version);
+
+// Returns the directory in or at `folder` with a jar whose name is `start` and a version. Fails
+// like find_kafka().
+Result<KafkaRelease> find_jars(const std::string& folder, std::string_view start);
+bool has_jars(const std::string& folder, std::string_view start);
 
 // Returns the folder with the jars of Connect and MirrorMaker. Fails like find_kafka().
 Result<KafkaRelease> find_connect();

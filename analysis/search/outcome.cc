@@ -31,6 +31,7 @@ Outcome read(const Json& json) {
   outcome.fingerprint = json.value("fingerprint", "");
   outcome.why_unknown = json.value("why_unknown", "");
   outcome.signature = shrink::current_signature(json.value("signature", ""));
+  outcome.cause = json.value("cause", "");
   outcome.detail = json.value("detail", "");
   outcome.plan_class = static_cast<scenarios::PlanClass>(json.value("plan", 0) % 3);
   outcome.lost_permitted = json.value("lost", uint64_t{0});
@@ -81,6 +82,7 @@ std::string to_json(const Outcome& outcome) {
   put(json, "fingerprint", outcome.fingerprint);
   put(json, "why_unknown", outcome.why_unknown);
   put(json, "signature", outcome.signature);
+  put(json, "cause", outcome.cause);
   put(json, "detail", outcome.detail);
   put(json, "plan", static_cast<int>(outcome.plan_class));
   put(json, "lost", outcome.lost_permitted);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,7 +15,9 @@
 #include "analysis/search/program_files.h"
 #include "analysis/support/output/outcome_text.h"
 #include "broker/base/result.h"
+#include "model/check/failure.h"
 #include "scenarios/harness/run/simulation.h"
+#include "sim/trace/run_file.h"
 
 namespace faultline::search {
 
@@ -48,6 +51,7 @@ struct Outcome {
   std::string fingerprint;
   std::string why_unknown;
   std::string signature;  // of the unexpected result: checker and rule, without numbers
+  std::string cause;      // see check::Failure
   std::string detail;     // the signature with numbers, for people
   scenarios::PlanClass plan_class = scenarios::PlanClass::kFaultFree;
   uint64_t lost_permitted = 0;
@@ -85,10 +89,9 @@ struct PlayOptions {
   // empty: write none.
   std::string runs_dir;
   bool json = false;  // fill Played::report
-  // Returns how a run shows a symptom, in words, or an empty string if it does not. If this is set,
-  // only the runs that show the symptom are unexpected.
-  std::function<std::string(const scenarios::RunResult&)> symptom;
-  std::string symptom_name;
+  // Returns how a run shows a symptom, with its words in `because`, or nothing if it does not. If
+  // this is set, only the runs that show the symptom are unexpected.
+  std::function<std::optional<check::Failure>(const scenarios::RunResult&)> symptom;
   bool records = false;  // fill Played::run
 };
 
@@ -104,10 +107,14 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
 
 // Runs a seed again and writes its run file, with its events, to a folder.
 Result<> record_failure(const scenarios::Scenario& scenario, uint64_t seed,
-                        const std::string& folder);
+                        const std::string& folder, const PlayOptions& options = {});
 
-// Encodes a run as a file. Moves the events out of `result`.
-Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& result);
+// Encodes a run as a file, with its failure. Moves the events out of `result`.
+Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& result,
+                 const PlayOptions& options = {});
+// Returns the failure for which a run was recorded; its effect is empty if the file has none.
+check::Failure failure_in(const sim::RunInfo& recorded);
+inline constexpr std::string_view kLibraryKey = "library";  // of RunInfo::more; with its version
 std::string run_json(const std::string& scenario, const scenarios::RunResult& result);
 // Returns the name of a scenario as a part of a file's name.
 std::string file_name_part(const std::string& scenario);

@@ -41,16 +41,31 @@ void note_findings(const scenarios::RunResult& result, const Signs& signs, Outco
   if (result.played.cluster.has_own_brokers() && !rules.empty()) outcome.releases.emplace(rules);
 }
 
+constexpr std::string_view kFailureKeys[] = {"failure", "failure of", "failure by"};
+
+// Returns the symptom, or else the most important violation.
+std::optional<check::Failure> failure_of(const scenarios::RunResult& result,
+                                         const PlayOptions& options) {
+  if (options.symptom) return options.symptom(result);
+  const std::vector<std::string> signatures = shrink::signatures_of(result.report);
+  if (result.report.verdict != check::Verdict::kViolated || signatures.empty()) return std::nullopt;
+  return shrink::failures_of(result.report, signatures.front()).front();
+}
+
 // Describes why the run is not what the scenario expects.
-void describe_failure(const check::CheckReport& report, Outcome& outcome) {
-  if (report.verdict == check::Verdict::kViolated) {
-    const std::vector<std::string> signatures = shrink::signatures_of(report);
-    outcome.signature = signatures.empty() ? "violated" : signatures.front();
-    const check::Finding* finding = first_finding(report, outcome.signature);
-    if (finding != nullptr) outcome.detail = detail_of(*finding);
-  } else {
+void describe_failure(const check::CheckReport& report, const check::Failure& failure,
+                      Outcome& outcome) {
+  if (report.verdict != check::Verdict::kViolated) {
     outcome.signature = "no property was violated, although that is expected";
+    return;
   }
+  outcome.signature = failure.effect.empty() ? "violated" : failure.effect;
+  const check::Finding* finding = first_finding(report, outcome.signature);
+  if (finding != nullptr) outcome.detail = detail_of(*finding);
+  // The bugs of programs are told apart by their causes.
+  if (std::ranges::none_of(report.account, &check::ClientAccount::has_spoken)) return;
+  outcome.cause = failure.cause;
+  if (!failure.because.empty()) outcome.detail += "; " + failure.because;
 }
 
 void tally_faults(const scenarios::RunResult& result, Outcome& outcome) {
@@ -62,8 +77,8 @@ void tally_faults(const scenarios::RunResult& result, Outcome& outcome) {
 }
 
 Result<> save_run(const scenarios::Scenario& scenario, scenarios::RunResult& result,
-                  const std::string& folder) {
-  const Slice bytes = record_run(scenario, result);
+                  const std::string& folder, const PlayOptions& options) {
+  const Slice bytes = record_run(scenario, result, options);
   return write_file(folder + "/" + run_file_name(scenario.name, result.seed), bytes.text());
 }
 
@@ -85,7 +100,18 @@ std::string detail_of(const check::Finding& finding) {
          (finding.expected.empty() ? "" : "; expected " + finding.expected);
 }
 
-Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& result) {
+check::Failure failure_in(const sim::RunInfo& recorded) {
+  check::Failure failure;
+  for (const auto& [key, value] : recorded.more) {
+    if (key == kFailureKeys[0]) failure.effect = value;
+    if (key == kFailureKeys[1]) failure.client = value;
+    if (key == kFailureKeys[2]) failure.cause = value;
+  }
+  return failure;
+}
+
+Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& result,
+                 const PlayOptions& options) {
   sim::RunInfo info{.scenario = scenarios::to_json(scenario),
                     .seed = result.seed,
                     .build = this_build(),
@@ -97,6 +123,14 @@ Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& resu
   info.more.emplace_back(sim::kHasNetworkModels, "yes");
   for (const std::string& signature : shrink::signatures_of(result.report))
     info.more.emplace_back("finding", signature);
+  if (const std::optional<check::Failure> failure = failure_of(result, options)) {
+    info.more.emplace_back(kFailureKeys[0], failure->effect);
+    info.more.emplace_back(kFailureKeys[1], failure->client);
+    info.more.emplace_back(kFailureKeys[2], failure->cause);
+  }
+  for (const check::ClientAccount& client : result.report.account)
+    for (const std::string& library : client.libraries)
+      info.more.emplace_back(kLibraryKey, library);
   if (!result.paused.empty()) info.more.emplace_back(kPausedKey, paused_text(result.paused));
   const sim::RunFile file =
       sim::make_run(std::move(info), result.choices, std::move(*result.recorder));
@@ -148,10 +182,10 @@ std::string run_file_name(const std::string& scenario, uint64_t seed) {
 }
 
 Result<> record_failure(const scenarios::Scenario& scenario, uint64_t seed,
-                        const std::string& folder) {
+                        const std::string& folder, const PlayOptions& options) {
   scenarios::RunResult result =
       scenarios::run_scenario(scenario, {.seed = seed, .keep_events = true});
-  return save_run(scenario, result, folder);
+  return save_run(scenario, result, folder, options);
 }
 
 Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOptions& options) {
@@ -197,12 +231,13 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     outcome.log_states = coverage.log_states();
   }
   tally_faults(result, outcome);
+  const check::Failure failure = failure_of(result, options).value_or(check::Failure{});
   if (options.symptom) {
-    outcome.detail = options.symptom(result);
-    outcome.is_expected = outcome.detail.empty();
-    if (!outcome.is_expected) outcome.signature = options.symptom_name;
+    outcome.signature = failure.effect;
+    outcome.detail = failure.because;
+    outcome.is_expected = failure.effect.empty();
   } else if (!outcome.is_expected) {
-    describe_failure(result.report, outcome);
+    describe_failure(result.report, failure, outcome);
   }
   if (seeks_causes && !options.symptom) note_findings(result, signs, outcome);
   if (options.json) played.report = run_json(scenario.name, result);
@@ -212,8 +247,8 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     if (outcome.diverged) outcome.signature = "two runs of one seed differ";
   }
   if (outcome.is_failure() && !options.runs_dir.empty())
-    (void)save_run(scenario, result, options.runs_dir);  // record_failure() reports why it fails
-  if (options.records) played.run = record_run(scenario, result);
+    (void)save_run(scenario, result, options.runs_dir, options);  // see record_failure()
+  if (options.records) played.run = record_run(scenario, result, options);
   const auto spent = std::chrono::steady_clock::now() - begin;
   outcome.wall_us = std::chrono::duration_cast<std::chrono::microseconds>(spent).count();
   return played;

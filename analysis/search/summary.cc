@@ -15,10 +15,11 @@ namespace {
 
 void add_to_group(const Outcome& outcome, std::map<std::string, Group>& groups) {
   std::vector<Diagnosis> findings = diagnose(outcome);
+  const std::string cause = findings.empty() && !outcome.diverged ? outcome.cause : "";
   if (findings.empty() || outcome.diverged)
     findings.push_back({{outcome.signature, outcome.detail}, {}});
   for (const Diagnosis& each : findings) {
-    Group& group = groups[each.key()];
+    Group& group = groups[each.key() + "\n" + cause];
     if (++group.count == 1) {
       group.signature = each.finding.signature;
       group.detail = each.finding.detail;
@@ -111,8 +112,8 @@ Summary summarise(const Results& results) {
   }
   for (auto& [signature, group] : groups) summary.groups.push_back(std::move(group));
   std::ranges::sort(summary.groups, [](const Group& a, const Group& b) {
-    return std::tuple(!a.bug.empty(), b.count, a.signature, a.bug) <
-           std::tuple(!b.bug.empty(), a.count, b.signature, b.bug);
+    return std::tuple(!a.bug.empty(), b.count, a.signature, a.bug, a.seeds) <
+           std::tuple(!b.bug.empty(), a.count, b.signature, b.bug, b.seeds);
   });
   return summary;
 }

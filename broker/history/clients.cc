@@ -12,6 +12,7 @@
 #include "broker/history/operations.h"
 #include "broker/history/pipelines.h"
 #include "broker/history/programs.h"
+#include "broker/history/requests.h"
 #include "broker/history/results.h"
 #include "broker/history/shares.h"
 #include "broker/history/streams.h"
@@ -36,6 +37,9 @@ template struct Codec<history::ClientNamed>;
 template struct Codec<history::SendDelayed>;
 template struct Codec<history::SendRetried>;
 template struct Codec<history::ReadFrom>;
+template struct Codec<history::RequestWritten>;
+template struct Codec<history::ResponseRead>;
+template struct Codec<history::ConnectionEnded>;
 template struct Codec<history::EpisodeBegan>;
 template struct Codec<history::EpisodeEnded>;
 template struct Codec<history::ClosingBegan>;

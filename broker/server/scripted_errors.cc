@@ -5,6 +5,7 @@
 #include <array>
 
 #include "broker/env/env.h"
+#include "broker/server/realistic_errors.h"
 #include "broker/server/scripted_parts.h"
 #include "broker/server/scripted_replies.h"
 #include "broker/server/server_events.h"
@@ -119,6 +120,9 @@ std::optional<ScriptedError> ScriptedErrors::take(BrokerContext& broker, const S
     if (is_spent || !is_client || !is_api || is_early) continue;
     if (!parts) parts = parts_of_request(broker, served.api->key, info, body);
     if (!concerns(error, served.api->key, info.version, *parts)) continue;
+    if (error.is_realistic && error.kind == Kind::kError &&
+        !can_answer({served.api->key, error.error, error.takes_effect}, info.version, body))
+      continue;
     if (count_concerned(i) < error.skip) continue;
     constexpr uint64_t kScale = 1'000'000;
     const uint64_t draw = broker.env.random.next(stream_id("scripted errors")) % kScale;

@@ -32,6 +32,8 @@ struct ScriptedError {
   bool takes_effect = false;  // of kError: the request is handled, but its response has the error
   Duration delay{};           // before anything else happens; of kThrottle: throttle_time_ms
 
+  bool is_realistic = false;  // it passes over requests that Kafka cannot answer like this
+
   // Which requests it concerns. Empty strings and -1 stand for all.
   std::string api;     // Kafka's name, such as "EndTxn"
   std::string client;  // client.id, or its beginning and a `*`; if empty, requests of other nodes

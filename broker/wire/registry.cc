@@ -16,11 +16,18 @@ Result<std::string> print_as(const Slice& body, int version, PrintStyle style) {
   return print(message, version, style);
 }
 
+template <class M>
+Result<void> visit_as(const Slice& body, FieldVisitor& visitor) {
+  TRY_ASSIGN(M message, Codec<M>::decode(body, visitor.version()));
+  Codec<M>::visit(message, visitor);
+  return {};
+}
+
 }  // namespace
 
 template <class M>
 constexpr MessageInfo MessageInfo::of(MessageKind kind) {
-  return {kind, M::kSpec, print_as<M>, Codec<M>::type};
+  return {kind, M::kSpec, print_as<M>, Codec<M>::type, visit_as<M>};
 }
 
 namespace {

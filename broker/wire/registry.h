@@ -32,6 +32,8 @@ struct MessageInfo {
   MessageSpec spec;
   Result<std::string> (*print)(const Slice& body, int version, PrintStyle style) = nullptr;
   const notation::Type& (*type)() = nullptr;
+  // Decodes the message in the visitor's version, and calls the visitor for each field.
+  Result<void> (*visit)(const Slice& body, FieldVisitor& visitor) = nullptr;
 
   std::vector<SchemaField> schema() const { return schema_of(type()); }
 

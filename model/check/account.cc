@@ -128,6 +128,7 @@ void ClientAccount::add(const ClientAccount& other) {
     for (const auto& [reason, count] : other.*counts) (this->*counts)[reason] += count;
   for (const auto text : {&A::doubt_error, &A::sent_again_first})
     if ((this->*text).empty()) this->*text = other.*text;
+  if (other.recovery.state > recovery.state) recovery = other.recovery;
   lag_max = std::max(lag_max, other.lag_max);
   balance.add(other.balance);
   longest_silence.raise_to(other.longest_silence);
@@ -181,7 +182,8 @@ Harm ClientAccount::harm() const {
           .not_read_back = not_read_back,
           .unsent = unsent,
           .finished_again = balance.several,
-          .out_of_order = out_of_order};
+          .out_of_order = out_of_order,
+          .unrecovered = recovery.state == Recovery::kNever ? 1U : 0U};
 }
 
 std::string account_json(const Account& account) {

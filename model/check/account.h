@@ -67,6 +67,7 @@ struct ClientAccount {
   std::map<std::string, PartitionSilence> partition_silences;
   ProgramEnds ends;
   std::string ended_with;  // the error that last ended it; empty: none
+  Recovery recovery;
 
   // --- programs ---
   std::set<std::string> libraries;  // as they name themselves: "kafka-python 3.0.13"

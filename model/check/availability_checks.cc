@@ -274,12 +274,18 @@ void AvailabilityChecks::judge_leaderless(const Moment& moment) {
     std::vector<int32_t> candidates = decided.in_sync;
     std::erase(candidates, decided.leader);
     if (candidates.empty()) candidates = decided.eligible;
+    // After an outage, TCP may still deliver an old heartbeat of the dead leader.
+    int64_t last_heartbeat_ns = 0;
+    for (const SeenFault& fault : reach_.faults())
+      if (!fault.lasts() && fault.is_between(decided.leader, cluster().controller().node))
+        last_heartbeat_ns = std::max(last_heartbeat_ns, 2 * fault.healed_ns - fault.begun_ns);
     for (const int32_t member : candidates) {
       // Without a leader, all candidates are fenced, and must connect to the controller again.
       const int64_t sound_ns =
           decided.leader < 0 ? reach_.calm_since({member}) : reach_.sound_since({member});
       if (excuses("recent-fault", sound_ns == INT64_MAX)) continue;
-      const int64_t due_ns = std::max(since_ns, sound_ns) + session_ns_ + bounds().failover.ns();
+      const int64_t due_ns =
+          std::max({since_ns, sound_ns, last_heartbeat_ns}) + session_ns_ + bounds().failover.ns();
       if (moment.header.time_ns <= due_ns) {
         next_due_ns_ = std::min(next_due_ns_, due_ns);
         continue;

@@ -64,6 +64,7 @@ class Division {
            "a producer without enable.idempotence repeated a request after later ones",
            "enable.idempotence"});
     if (is(&Harm::not_read_back)) of_unchecked();
+    if (is(&Harm::unrecovered)) add(client_.recovery.cause);
     if (is(&Harm::clients_ended))
       add({Cause::kApplication,
            fmt::format("{}{}{}", client_.ended_with, client_.ends.crash.empty() ? "" : ": ",

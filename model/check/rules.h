@@ -224,6 +224,7 @@ inline constexpr Rule kRules[] = {
     {"skipped-within-limit", "at most expect.skipped_max records are never processed"},
     {"aborted-within-limit", "at most expect.aborted_read_max aborted records are read"},
     {"ends-within-limit", "at most expect.ended_max clients end with an error"},
+    {"clients-recover", "at most expect.unrecovered_max clients fail to recover"},
     {"unchecked-within-limit", "at most expect.unchecked_max records cannot be read back"},
     {"unsent-within-limit", "at most expect.unsent_max records are never sent"},
     {"order-within-limit", "at most expect.out_of_order_max records are stored out of order"},

@@ -10,6 +10,7 @@
 #include "model/check/replica_checks.h"
 #include "model/harm/balance_count.h"
 #include "model/load/client_load.h"
+#include "model/stalls/recoveries.h"
 #include "model/stalls/stall_finder.h"
 #include "model/stalls/task_stalls.h"
 #include "model/state/excuse_finder.h"
@@ -76,7 +77,10 @@ CheckSuite::CheckSuite(const Options& options)
       });
   causes_ = subscribed<ClusterCauses>(bus_, options_.setup, reach_, *catch_ups_, *bottlenecks_);
   client_causes_ = subscribed<ClientCauses>(bus_, options_.setup, *causes_, reach_, transactions_);
-  stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *waits_, *client_causes_);
+  conversations_ = subscribed<Conversations>(bus_, options_.setup);
+  stalls_ = subscribed<StallFinder>(bus_, bus_, options_.setup, *waits_, *client_causes_,
+                                    *conversations_);
+  recoveries_ = subscribed<Recoveries>(bus_, options_.setup, reach_, *waits_, *stalls_);
   bus_.excused().was_overloaded = [this](const Subject& subject, int64_t from_ns, int64_t to_ns) {
     return stalls_->was_overloaded(subject, from_ns, to_ns);
   };
@@ -97,6 +101,11 @@ void CheckSuite::on_event(const sim::EventView& event) {
   now_ns_ = event.header.time_ns;
   bus_.publish(moment, TimePassed{});
   if (!bus_.publish(moment, event)) ++counts_.malformed_events;
+}
+
+void CheckSuite::disturb(int32_t node, int64_t delay_ns) {
+  reach_.disturb(node, now_ns_ + delay_ns);
+  recoveries_->disturb(now_ns_ + delay_ns);
 }
 
 // On a fast network the ack comes within a millisecond, while followers and readers are still at
@@ -194,9 +203,14 @@ void CheckSuite::measure(CheckReport& report) const {
       {std::move(reads), std::move(balances.clients), results_->count(records, wanted)});
   std::map<std::string, int64_t> unseen_ns = stalls_->unseen_ns(waits);
   for (ClientAccount& client : report.account) client.unseen_ns = unseen_ns[client.name];
-  for (size_t i = 0; i < options_.clients.size(); ++i)
-    report.account[i].commits_by_timer =
-        options_.setup.clients.at(options_.clients[i].node).commit_interval_ns > 0;
+  std::map<int32_t, Recovery> recoveries = recoveries_->judge(waits);
+  for (size_t i = 0; i < options_.clients.size(); ++i) {
+    const int32_t node = options_.clients[i].node;
+    ClientAccount& client = report.account[i];
+    client.commits_by_timer = options_.setup.clients.at(node).commit_interval_ns > 0;
+    client.recovery = std::move(recoveries[node]);
+    if (client.doubt_error.empty()) client.doubt_error = conversations_->last_write_error(node);
+  }
   report.evidence = account_->evidence();
   report.lag_max_ns = waits.lag_max_ns;
   report.stalls = stalls_->explain(waits);

@@ -31,9 +31,11 @@ class CatchUps;
 class ClientCauses;
 class ClientLoad;
 class ClusterCauses;
+class Conversations;
 class ExcuseFinder;
 class Parties;
 class Receipts;
+class Recoveries;
 class ReplicaChecks;
 class Results;
 class SentRecords;
@@ -75,7 +77,7 @@ class CheckSuite final : public sim::EventObserver {
   // Adds a fault that the options do not contain. Call it before the fault begins.
   void expect(const Disturbance& of_controllers, const Disturbance& of_machines);
   // Notes that a request of this node was failed or delayed on demand; -1: one between brokers.
-  void disturb(int32_t node, int64_t delay_ns) { reach_.disturb(node, now_ns_ + delay_ns); }
+  void disturb(int32_t node, int64_t delay_ns);
   // Returns whether a wait is still within its bound, or a program is catching up, so that the run
   // should go on.
   bool is_undecided() const;
@@ -127,7 +129,9 @@ class CheckSuite final : public sim::EventObserver {
   std::unique_ptr<ExcuseFinder> excuse_finder_;
   std::unique_ptr<ClusterCauses> causes_;
   std::unique_ptr<ClientCauses> client_causes_;
+  std::unique_ptr<Conversations> conversations_;
   std::unique_ptr<StallFinder> stalls_;
+  std::unique_ptr<Recoveries> recoveries_;
   std::unique_ptr<TaskStalls> tasks_;
   std::vector<std::unique_ptr<Checker>> checkers_;
   ElectionChecks* elections_ = nullptr;  // one of checkers_; only in a cluster

@@ -43,13 +43,14 @@ struct ClientSetup {
   bool has_epochs = false;  // group.protocol=consumer
   int64_t request_timeout_ns = 0;
   int64_t backoff_ns = 0;  // reconnect.backoff.max.ms
+  int64_t session_ns = 0;  // session.timeout.ms
   int64_t linger_ns = 0;
   int64_t fetch_wait_ns = 0;  // fetch.max.wait.ms, if fetch.min.bytes is more than 1
   int64_t metadata_age_ns = 0;
   int64_t poll_interval_ns = 0;
   int64_t commit_interval_ns = 0;  // if it commits automatically
   int64_t record_ns = 0;           // the time that it works on each record
-  int64_t gap_ns = 0;              // the mean time between the records of a built-in producer
+  int64_t gap_ns = 0;              // the mean time between the records of a producer
   int64_t first_send_ns = 0;       // how late after its start a producer may have its first record
   int64_t deliveries_max = 0;      // of a worker of a queue (KIP-932); otherwise 0
   bool starts_at_end = true;  // false: it wants all records, as with auto.offset.reset=earliest

@@ -24,6 +24,7 @@ struct Harm {
   uint64_t unsent = 0;            // overdue when their producer ended
   uint64_t finished_again = 0;    // records that one reader has finished several times
   uint64_t out_of_order = 0;      // stored behind a record that was sent later
+  uint64_t unrecovered = 0;       // clients that did not work again on a healthy cluster
 
   bool operator==(const Harm&) const = default;
 };
@@ -94,6 +95,9 @@ inline constexpr std::array kHarmKinds = {
     HarmKind{&Harm::out_of_order, "out_of_order", "REORDERED", "record", "stored behind a later one",
              {"out_of_order_max", "order-within-limit", "producers", "stored out of order"},
              "out of order", "out of order", "reorder records", Rank::kMild, "H4"},
+    HarmKind{&Harm::unrecovered, "unrecovered", "HUNG", "client", "that never recovered",
+             {"unrecovered_max", "clients-recover", "clients", "still not working on a healthy cluster"},
+             "unrecovered", "unrecovered", "have a client that never recovers", Rank::kFailure},
 };
 // clang-format on
 static_assert(sizeof(Harm) == kHarmKinds.size() * sizeof(uint64_t), "each count needs a row");

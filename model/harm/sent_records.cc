@@ -59,7 +59,7 @@ void SentRecords::on(const Moment& moment, const history::SendInvoked& event) {
   if (writer.pending.contains(event.send_id)) ++counts.in_doubt;
   writer.pending[event.send_id] = record;
   const auto client = clients_.find(moment.header.node);
-  if (client != clients_.end() && client->second.gap_ns > 0)
+  if (client != clients_.end() && client->second.gap_ns > 0 && !client->second.is_program)
     counts.overdue = writer.delay_ns < kSecondNs
                          ? 0
                          : static_cast<uint64_t>(writer.delay_ns / client->second.gap_ns);

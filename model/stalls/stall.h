@@ -40,8 +40,13 @@ struct Cause {
   std::optional<Bottleneck> full{};  // for kBottleneck
   int64_t timer_ns = 0;              // if the setting is a timer, its length,
   size_t timer_words = 0;            // and the bytes at the end of the text that name it
-  std::string subject{};  // the client, group, topic or nodes concerned; empty: the whole cluster
+  std::string subject{};   // the client, group, topic or nodes concerned; empty: the whole cluster
+  std::string exchange{};  // for the causes in a program: "Produce NOT_LEADER_OR_FOLLOWER"
 };
+// Returns whether the cause only describes what a program did; see conversations.h.
+constexpr bool is_of_conversation(Cause::Kind kind) {
+  return kind >= Cause::kRepeats && kind <= Cause::kEnded;
+}
 std::string_view to_string(Cause::Kind kind);  // "no-quorum"
 std::string_view title_of(Cause::Kind kind);   // "no majority of controllers"
 
@@ -90,6 +95,18 @@ struct Stall {
   bool is_backlog = false;
   int64_t drained_ns = -1;  // the end of a backlog
   std::map<TopicPartition, Stuck> stuck{};
+};
+
+// Whether a client worked again at the end of a run; see recoveries.h.
+struct Recovery {
+  enum State : uint8_t { kWorks, kUndecided, kNever };
+
+  State state = kWorks;
+  int64_t since_ns = 0;  // of its last progress
+  int64_t to_ns = 0;
+  std::optional<Activity> activity{};  // none if it has ended
+  TopicPartition partition{};          // no topic: all
+  Cause cause{};                       // with kUndecided, its text says what is missing
 };
 
 // Merges the stalls of single clients and partitions that have the same cause at about the same

@@ -20,6 +20,14 @@ bool is_of_cluster(const Cause& cause) {
   return std::ranges::count(kOfCluster, cause.kind) > 0;
 }
 
+// Returns whether the cause is no more than the state of the client: it is rejected, is joining its
+// group, or does not run.
+bool is_of_own_making(const Cause& cause) {
+  if (cause.kind == Cause::kDenied) return cause.setting.empty() && !cause.text.contains("AUTH");
+  return (cause.kind == Cause::kRebalance || cause.kind == Cause::kDeadMember) &&
+         cause.setting.empty();
+}
+
 bool is_of_topic(const Cause& cause) {
   return cause.root == Cause::kNoLeader || cause.root == Cause::kTooFewInSync;
 }
@@ -277,6 +285,7 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   const Line& line = waits_.lines()[wait.line];
   if (left_ns > 0) add_load_causes(wait, left_ns, causes);
   if (is_backlog && left_ns > 0) add_spans(/*are_round_trips=*/true);
+  if (!is_backlog && !wait.is_by_commits) add_conversation(wait, left_ns, causes);
   if (wait.is_by_commits && left_ns > 0) {
     const char* const what =
         !wait.stuck ? " had fetched the records, but its commits show that it processed them late"
@@ -299,6 +308,46 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
                                          : line.party->name;
   }
   return causes;
+}
+
+// Describes the rest of a program's wait, and the parts for which only its own state is known.
+void StallFinder::add_conversation(const Wait& wait, int64_t& left_ns,
+                                   std::vector<Cause>& causes) const {
+  const Line& line = waits_.lines()[wait.line];
+  const TopicPartition partition = line.log == nullptr ? TopicPartition{} : line.log->name;
+  const auto describe = [&](int64_t length_ns) {
+    return conversations_.describe({conversations_.owner_among(line.party->clients, partition),
+                                    line.activity, partition, wait.worst_ns - length_ns,
+                                    wait.worst_ns});
+  };
+  // A program that keeps asking until the end is not waiting for a timer.
+  const bool is_looping = wait.is_endless && describe(wait.length_ns).kind == Cause::kRepeats;
+  const auto is_vague = [&](const Cause& each) {
+    return (is_looping && each.kind == Cause::kClientWaits) ||
+           (is_of_own_making(each) && each.kind != Cause::kDenied &&
+            each.length_ns >= 2 * kStallMinNs);
+  };
+  int64_t length_ns = left_ns;
+  for (const Cause& each : causes) length_ns += is_vague(each) ? each.length_ns : 0;
+  if (length_ns < std::min(kStallMinNs, wait.length_ns) / 2) return;
+  Cause cause = describe(length_ns);
+  if (!cause) return;
+  cause.length_ns = std::exchange(left_ns, 0);
+  if (cause.kind == Cause::kRepeats || (wait.is_endless && cause.kind != Cause::kNoResponse)) {
+    std::erase_if(causes, is_vague);
+    cause.length_ns = length_ns;
+  }
+  if (cause.length_ns > 0) causes.push_back(std::move(cause));
+}
+
+int64_t StallFinder::held_until(int32_t node) const {
+  int64_t until_ns = 0;
+  for (const auto& [number, past] : pasts_)
+    if (std::ranges::count(waits_.lines()[number].party->clients, node) > 0)
+      for (const Span& span : past.spans)
+        if (!is_of_own_making(span.cause) && span.cause.kind != Cause::kClientWaits)
+          until_ns = std::max(until_ns, span.to_ns);
+  return until_ns;
 }
 
 // Explains the rest of a wait: by other partitions of its producer, then by a full resource, and

@@ -9,14 +9,16 @@
 
 #include "model/harm/waits.h"
 #include "model/stalls/client_causes.h"
+#include "model/stalls/conversations.h"
 #include "model/state/by_partition.h"
 
 namespace faultline::check {
 
 class StallFinder : public ClusterReader {
  public:
-  StallFinder(const EventBus& bus, const Setup& setup, const Waits& waits, ClientCauses& causes)
-      : bus_(bus), setup_(setup), waits_(waits), causes_(causes) {}
+  StallFinder(const EventBus& bus, const Setup& setup, const Waits& waits, ClientCauses& causes,
+              const Conversations& conversations)
+      : bus_(bus), setup_(setup), waits_(waits), causes_(causes), conversations_(conversations) {}
 
   void on(const Moment& moment, const TimePassed&);
   void on(const Moment& moment, const history::SendFailed& event) { reject(moment, event.error); }
@@ -40,6 +42,10 @@ class StallFinder : public ClusterReader {
   // Returns the waits with their causes, the longest first. The pause of a program is among them if
   // its partition was unavailable for most of that time.
   std::vector<Stall> explain(const WaitCounts& counts) const;
+  std::vector<Cause> causes_of(const Wait& wait) const;  // at least one; the longest first
+  // Returns the last time at which the cluster, or another client, made this one wait.
+  int64_t held_until(int32_t node) const;
+  const Conversations& conversations() const { return conversations_; }
   // Describes a wait that began before this time and still lasts. Returns "" if there is none.
   std::string wait_since(int64_t time_ns) const;
   // Returns whether a resource that the subject needs was full for a quarter of this wait, or its
@@ -91,13 +97,14 @@ class StallFinder : public ClusterReader {
   void publish(const Moment& moment, const Line& line, const Cause& cause, int64_t length_ns) const;
   void note(const Line& line, Cause cause, int64_t before_ns);
   void note_queue(const Line& oldest, Cause cause, int64_t before_ns);
-  std::vector<Cause> causes_of(const Wait& wait) const;
+  void add_conversation(const Wait& wait, int64_t& left_ns, std::vector<Cause>& causes) const;
   void add_load_causes(const Wait& wait, int64_t& left_ns, std::vector<Cause>& causes) const;
 
   const EventBus& bus_;
   const Setup& setup_;
   const Waits& waits_;
   ClientCauses& causes_;
+  const Conversations& conversations_;
   std::map<size_t, Past> pasts_;                     // by line
   std::map<int32_t, std::vector<Queue>> queues_;     // by client
   std::map<int32_t, std::vector<int64_t>> busy_ns_;  // by client: when its own batches held it back

@@ -34,6 +34,12 @@ enum class CauseKind : uint8_t {
   kSiteFailover,
   kRemoteStore,
   kStuck,
+  // --- what a program did while the cluster worked ---
+  kRepeats,
+  kNoResponse,
+  kSilent,
+  kSpins,
+  kEnded,
   // --- of losses ---
   kNoAcks,
   kLeaderOnly,

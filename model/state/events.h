@@ -21,6 +21,7 @@
 #include "broker/history/quorum.h"
 #include "broker/history/records.h"
 #include "broker/history/replicas.h"
+#include "broker/history/requests.h"
 #include "broker/history/results.h"
 #include "broker/history/shares.h"
 #include "broker/history/snapshots.h"
@@ -77,7 +78,8 @@ using RecordedEvents = EventTypes<
     history::ShareWorked, history::ClientNamed, history::SendDelayed, history::SendRetried,
     history::ReadFrom, history::IdsFound, history::TopicMissed, history::ResourceUsed,
     history::RecordsUnsent, history::TasksAssigned, history::TaskChanged, history::OtherKafkaUsed,
-    history::ClientMoved, history::RecordProcessed, history::StreamDiscarded>;
+    history::ClientMoved, history::RecordProcessed, history::StreamDiscarded,
+    history::RequestWritten, history::ResponseRead, history::ConnectionEnded>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

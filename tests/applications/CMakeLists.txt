@@ -26,6 +26,12 @@ foreach(part Witnesses Drivers Options Table Kafka)
   set_tests_properties(libraries.${part} PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 900 COST 60)
 endforeach()
 set_tests_properties(libraries.Kafka PROPERTIES LABELS "clients;other-registries")
+foreach(part Conversations Shrinking Folders Guide Kafka)
+  add_test(NAME client_bugs.${part} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/client_bugs_test.py"
+           $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients" ${part})
+  set_tests_properties(client_bugs.${part} PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 900 COST 40)
+endforeach()
+set_tests_properties(client_bugs.Kafka PROPERTIES LABELS "clients;other-registries")
 add_test(NAME applications.measured COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/measured_test.py"
          $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients")
 set_tests_properties(applications.measured PROPERTIES LABELS clients TIMEOUT 600 COST 60)

@@ -82,7 +82,7 @@ class Writes(unittest.TestCase):
 class Reads(unittest.TestCase):
     def test_a_member_that_stops_reading_breaks_the_limit(self):
         result = run(world(clients=[SHOP], expect={"read_silence_max": "30s"}), "pausing_reader.py")
-        self.assertEqual((1, "unexplained"), (result["code"], longest(result, "reads")["cause"]))
+        self.assertEqual((1, "client-silent"), (result["code"], longest(result, "reads")["cause"]))
 
     def test_a_program_that_closes_its_consumer_keeps_no_limit(self):
         result = run(world(seconds=20, clients=[SHOP], expect={"read_silence_max": "10s"}), "stopping_reader.py close")

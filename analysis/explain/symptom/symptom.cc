@@ -2,6 +2,7 @@
 #include "analysis/explain/symptom/symptom.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -267,13 +268,43 @@ std::string to_text(Word word, const Observation& felt) {
                      felt.count == 1 ? "" : "s", felt.who, span_text(felt.span));
 }
 
-std::function<bool(const scenarios::Scenario&, const scenarios::RunResult&)> at_least_half(
-    Symptom symptom, Observation known) {
-  return [symptom = std::move(symptom), known = std::move(known)](
-             const scenarios::Scenario& scenario, const scenarios::RunResult& run) {
-    const std::vector<Observation> now = felt(symptom, scenario, run);
-    return !now.empty() && 2 * now.front().span.ns >= known.span.ns;
-  };
+check::Failures failures_of(const Symptom& symptom, const scenarios::Scenario& scenario,
+                            const scenarios::RunResult& run) {
+  const check::CheckReport& report = run.report;
+  const std::string effect = to_string(symptom);
+  const bool is_of_waits = symptom.kind == nullptr && is_wait(symptom.word);
+  check::Failures of_harm;
+  for (const check::HarmKind* const kind : check::harms_of(report))
+    if (symptom.kind != nullptr          ? kind == symptom.kind
+        : symptom.word == Word::kSkipped ? kind->count == &check::Harm::never_processed
+                                         : kind->symptom == to_string(symptom.word))
+      std::ranges::move(check::failures_of(effect, *kind, report), std::back_inserter(of_harm));
+  check::Failures all;
+  for (const Observation& each : felt(symptom, scenario, run)) {
+    const auto client = std::ranges::find(report.account, each.who, &check::ClientAccount::name);
+    const std::string party = client == report.account.end() ? each.who : party_of(*client);
+    const auto stall = std::ranges::find_if(report.stalls, [&](const check::Stall& one) {
+      return symptom.is_any_stall ? one.length_ns == each.span.ns && one.clients.contains(each.who)
+                                  : is_of_waits && one.members.contains(each.who);
+    });
+    const auto harm = std::ranges::find(of_harm, party, &check::Failure::client);
+    check::Failure& failure =
+        all.emplace_back(stall != report.stalls.end() ? check::failures_of(effect, *stall).front()
+                         : harm != of_harm.end()      ? *harm
+                                                      : check::Failure{effect});
+    failure.client = party;
+    // The span of a client that has ended, for example, is only the length of the run.
+    failure.amount = symptom.kind != nullptr && symptom.kind->noun == "client" ? 0 : each.span.ns;
+  }
+  return all;
+}
+
+std::optional<Symptom> symptom_of(const check::Failure& failure) {
+  std::string text = failure.effect;
+  if (const size_t by = text.find(" by "); by != text.npos) text.replace(by, 4, ":");
+  Result<Symptom> symptom = parse(text);
+  if (!symptom || to_string(*symptom) != failure.effect) return std::nullopt;
+  return std::move(*symptom);
 }
 
 }  // namespace faultline::symptom

@@ -4,12 +4,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "broker/base/result.h"
+#include "model/check/failure.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::symptom {
@@ -79,8 +80,10 @@ std::string to_text(Word word, const Observation& felt);
 std::string to_text(const Symptom& symptom, const Observation& felt);
 std::string span_text(Duration span);  // "40 min"
 
-// Returns a predicate: does another run show at least half as much?
-std::function<bool(const scenarios::Scenario&, const scenarios::RunResult&)> at_least_half(
-    Symptom symptom, Observation felt);
+// Returns the symptom of a run as failures, the worst first. Their amounts are Observation::span.
+check::Failures failures_of(const Symptom& symptom, const scenarios::Scenario& scenario,
+                            const scenarios::RunResult& run);
+// Returns the symptom that is the effect of a failure, or nothing if it is a signature.
+std::optional<Symptom> symptom_of(const check::Failure& failure);
 
 }  // namespace faultline::symptom

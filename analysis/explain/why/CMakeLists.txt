@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 faultline_library(
   faultline_why COLD
-  SRCS chain.cc chain_machines.cc chain_members.cc chain_replicas.cc disk_view.cc explain.cc recorded_run.cc site_view.cc replica_cause.cc replica_view.cc run_events.cc stall.cc
+  SRCS chain.cc chain_machines.cc chain_members.cc chain_replicas.cc conversation.cc disk_view.cc explain.cc recorded_run.cc site_view.cc replica_cause.cc replica_view.cc run_events.cc stall.cc
        why_text.cc words.cc
-  HDRS chain.h changed_steps.h culprit/culprit.h culprit/decisions.h difference.h disk_view.h explain.h nearest_run.h recorded_run.h site_view.h replica_cause.h replica_view.h run_events.h stall.h
+  HDRS chain.h changed_steps.h conversation.h culprit/culprit.h culprit/decisions.h difference.h disk_view.h explain.h nearest_run.h recorded_run.h site_view.h replica_cause.h replica_view.h run_events.h stall.h
        traffic.h why_text.h words.h
   DEPS faultline_base faultline_env faultline_scenario_schema faultline_scenarios faultline_check
        faultline_outcome faultline_trace faultline_disk faultline_net faultline_server)

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/explain/why/chain.h"
+#include "analysis/explain/why/conversation.h"
 #include "analysis/explain/why/disk_view.h"
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/explain/why/replica_cause.h"
@@ -13,7 +14,8 @@
 #include "analysis/explain/why/stall.h"
 #include "broker/history/commits.h"
 #include "broker/history/sends.h"
-#include "model/check/report.h"
+#include "broker/server/server_events.h"
+#include "model/check/failure.h"
 #include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/schema/description.h"
 #include "sim/disk/disk_events.h"
@@ -153,6 +155,87 @@ void tell_lasting_faults(const RunEvents& events, const check::Timeline& timelin
   }
 }
 
+// Adds the faults that matter between these times, and the first of each error on demand.
+void tell_faults(const RunEvents& events, const check::Timeline& timeline, int64_t from_ns,
+                 int64_t to_ns, Explanation& told) {
+  const auto& marks = timeline.marks;
+  for (auto mark = marks.begin(); mark != marks.end() && mark->time_ns <= to_ns; ++mark) {
+    const auto end = std::find_if(mark, marks.end(), [&](const auto& each) {
+      return each.is_end && each.node == mark->node && each.what == mark->what;
+    });
+    const std::optional<uint64_t> index = events.find(mark->event);
+    const bool is_instant = mark->is_end && mark != marks.begin() &&
+                            std::prev(mark)->time_ns == mark->time_ns &&
+                            std::prev(mark)->what == mark->what;
+    if (!index || is_instant || (end != marks.end() && end->time_ns < from_ns)) continue;
+    ChainStep& step =
+        insert_step(events, *index, mark->node,
+                    (mark->is_end ? "end of the fault: " : "fault: ") + mark->what, told);
+    step.is_fault = !mark->is_end;
+    step.weight = mark->is_end ? 2 : 1;
+  }
+}
+
+const check::ClientAccount* program_named(const std::string& name,
+                                          const check::CheckReport& report) {
+  const auto found = std::ranges::find(report.account, name, &check::ClientAccount::name);
+  return found == report.account.end() || !found->has_spoken ? nullptr : &*found;
+}
+
+// Adds a program's exchanges and its errors on demand. They replace the starts of healthy machines.
+void add_conversation(const RunEvents& events, const Scene& scene, Explanation& told) {
+  const std::vector<ChainStep> steps = tell_conversation(events, scene);
+  if (steps.empty()) return;
+  std::erase_if(told.steps, [&](const ChainStep& old) {
+    const bool is_told = std::ranges::any_of(
+        steps, [&](const ChainStep& each) { return each.is_decision && each.id == old.id; });
+    return !old.is_symptom && (is_told || old.what == "starts");
+  });
+  std::set<std::string> errors;
+  for (uint64_t index = 0; index < events.size(); ++index)
+    if (const auto failed = events.as<server::RequestFailed>(index)) {
+      const int64_t time_ns = events.header(index).time_ns;
+      const bool is_shown = std::ranges::any_of(steps, [&](const ChainStep& step) {
+        return step.what.starts_with(failed->api) && step.time_ns >= time_ns - check::kSecondNs &&
+               (failed->error.front() >= 'a' ? failed->client_id == scene.client
+                                             : step.what.contains(failed->error));
+      });
+      if (is_shown && time_ns >= steps.front().time_ns - check::kSecondNs &&
+          errors.insert(failed->api + failed->error).second)
+        insert_step(events, index, events.node_name(events.header(index).node),
+                    fmt::format("fault: {} for {}, on demand", failed->error, failed->api), told)
+            .is_fault = true;
+    }
+  told.steps.insert(told.steps.end(), steps.begin(), steps.end());
+  std::ranges::sort(told.steps, {}, [](const ChainStep& step) {
+    return std::tuple(step.time_ns, step.is_symptom, step.index, step.what);
+  });
+}
+
+// Tells how a program came to stop working for good.
+void tell_recovery(const sim::RunFile& run, const check::CheckReport& report,
+                   const check::ClientAccount& client, Explanation& told) {
+  const RunEvents events(run);
+  const check::Recovery& recovery = client.recovery;
+  // Later faults have changed nothing.
+  const std::optional<uint64_t> proof = events.find(recovery.cause.proof);
+  const int64_t decided_ns = proof ? events.header(*proof).time_ns : recovery.to_ns;
+  tell_faults(events, report.timeline,
+              std::min(decided_ns, recovery.since_ns) - 2 * check::kStallMinNs,
+              std::max(decided_ns, recovery.since_ns), told);
+  shorten(ExplainOptions().steps_max, told);
+  insert_step(events, symptom_of(events, {.detected_ns = recovery.to_ns}), client.name,
+              fmt::format("has not worked for {}: {}",
+                          check::length_text(recovery.to_ns - recovery.since_ns),
+                          title_of(recovery.cause.kind)),
+              told)
+      .is_symptom = true;
+  add_conversation(events,
+                   {client.name, recovery.activity, recovery.partition, recovery.since_ns,
+                    recovery.to_ns, recovery.cause.proof},
+                   told);
+}
+
 // Returns the step of a cause, if one is known.
 std::optional<uint64_t> step_of(const RunEvents& events, const check::Cause& cause,
                                 const Explanation& told) {
@@ -230,6 +313,13 @@ void tell_chain(const sim::RunFile& run, const check::CheckReport& report,
   if (options.harm != nullptr) tell_cause(events, *options.harm, report, told);
   tell_lasting_faults(events, report.timeline, told);
   shorten(options.steps_max, told);
+  const EventHeader shown = events.header(symptom);
+  for (const std::string& name : {subject.name, events.node_name(shown.node)})
+    if (program_named(name, report) != nullptr) {
+      const int64_t since_ns = std::min(told.finding.since_ns, shown.time_ns);
+      add_conversation(events, {name, {}, subject.partition, since_ns, shown.time_ns}, told);
+      break;
+    }
   DiskView disk = view_disk(events, chain, symptom);
   told.disk_title = std::move(disk.title);
   told.disk = std::move(disk.lines);
@@ -281,18 +371,7 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
     return *told.steps.insert(
         later, {index, events.header(index).id, time_ns, std::move(who), std::move(what)});
   };
-  const auto& marks = report.timeline.marks;
-  for (auto mark = marks.begin(); mark != marks.end() && mark->time_ns <= stall.to_ns(); ++mark) {
-    const auto ends_it = [&](const auto& each) {
-      return each.is_end && each.node == mark->node && each.what == mark->what;
-    };
-    const auto end = std::find_if(mark, marks.end(), ends_it);
-    if (end != marks.end() && end->time_ns < stall.from_ns - check::kSecondNs) continue;
-    ChainStep& step = add(mark->time_ns, mark->event, mark->node,
-                          (mark->is_end ? "end of the fault: " : "fault: ") + mark->what);
-    step.is_fault = !mark->is_end;
-    step.weight = mark->is_end ? 2 : 1;
-  }
+  tell_faults(events, report.timeline, stall.from_ns - check::kSecondNs, stall.to_ns(), told);
   const std::string& client = *stall.clients.begin();
   add(stall.from_ns, 0, client,
       fmt::format("its {} {}", to_string(stall.activity),
@@ -322,6 +401,51 @@ void tell_stall(const sim::RunFile& run, const check::CheckReport& report,
           check::length_text(stall.length_ns))
       .is_symptom = true;
   shorten(ExplainOptions().steps_max, told);
+  const check::Cause& cause = stall.cause();
+  const std::string& member = stall.members.contains(cause.subject) || stall.members.empty()
+                                  ? cause.subject
+                                  : *stall.members.begin();
+  const auto named = std::ranges::find_if(stall.partitions, [&](const TopicPartition& each) {
+    return cause.text.contains(each.to_string() + " ");
+  });
+  if (program_named(member, report) == nullptr || stall.is_backlog) return;
+  add_conversation(events,
+                   {member, stall.activity,
+                    named != stall.partitions.end() ? *named
+                    : stall.partitions.empty()      ? TopicPartition{}
+                                                    : *stall.partitions.begin(),
+                    stall.from_ns, stall.to_ns(), is_of_conversation(cause.kind) ? cause.proof : 0},
+                   told);
+}
+
+// Returns the program that has never recovered, if that is the failure to explain; otherwise null.
+const check::ClientAccount* unrecovered_program(const check::CheckReport& report,
+                                                const Chosen& chosen,
+                                                const ExplainOptions& options) {
+  using check::Harm;
+  const Finding* const finding = chosen.finding;
+  const check::HarmKind* harm = options.harm;
+  if (!options.finding && finding != nullptr && check::is_of_progress(chosen.property->property.id))
+    harm = &check::kind_of(&Harm::unrecovered);
+  for (const auto count : {&Harm::unrecovered, &Harm::clients_ended})
+    if (!options.finding && finding != nullptr && finding->rule == check::kind_of(count).limit.rule)
+      harm = &check::kind_of(count);
+  const bool is_open =
+      harm == nullptr && finding == nullptr && !options.finding && !options.wants_stall;
+  for (const check::ClientAccount& client : report.account) {
+    const Harm own = client.harm();
+    const bool is_meant = !options.finding || options.finding->subject.name == client.name;
+    if (own.unrecovered > 0 && client.has_spoken && is_meant &&
+        (is_open || (harm != nullptr && harm->noun == "client" && own.*harm->count > 0)))
+      return &client;
+  }
+  // If that could not be decided, the exchanges may still tell the user.
+  const auto undecided = std::ranges::find_if(report.account, [](const check::ClientAccount& each) {
+    return each.has_spoken && each.recovery.state == check::Recovery::kUndecided;
+  });
+  const bool is_doubt = is_open && undecided != report.account.end() &&
+                        report.why_unknown.ends_with(undecided->recovery.cause.text);
+  return is_doubt ? &*undecided : nullptr;
 }
 
 void tell_violations(const check::CheckReport& report, Explanation& told) {
@@ -387,6 +511,57 @@ Chosen prefer_time(Chosen chosen, int64_t detected_ns) {
   return chosen;
 }
 
+void tell_finding(const sim::RunFile& run, const check::CheckReport& report, const Chosen& chosen,
+                  const ExplainOptions& options, Explanation& told) {
+  const check::ClientAccount* const program = unrecovered_program(report, chosen, options);
+  const check::Stall* stall = nullptr;
+  if (options.finding) {
+    told.finding = *options.finding;
+  } else if (program != nullptr && chosen.finding == nullptr) {
+    // What the program has left unread only follows from that.
+    if (told.worst_harm != nullptr && (told.worst_harm->rank >= check::Rank::kFailure ||
+                                       told.worst_harm->count == &check::Harm::never_processed))
+      told.worst_harm = nullptr;
+    told.symptom = fmt::format(
+        "{}: {}", program->harm().unrecovered > 0 ? "unrecovered" : "perhaps unrecovered",
+        title_of(program->recovery.cause.kind));
+    told.finding = {.kind = Finding::Kind::kNote,
+                    .subject = {.name = program->name},
+                    .since_ns = program->recovery.since_ns,
+                    .detected_ns = program->recovery.to_ns};
+  } else if ((chosen.finding == nullptr || options.wants_stall) && !report.stalls.empty()) {
+    stall = &report::worst_of(report.stalls);
+    told.symptom = fmt::format("stalled: {}", title_of(stall->cause().kind));
+    told.finding = {.kind = Finding::Kind::kNote,
+                    .subject = {.name = *stall->clients.begin()},
+                    .since_ns = stall->from_ns,
+                    .detected_ns = stall->to_ns(),
+                    .observed = report::stall_text(*stall)};
+  } else if (chosen.finding != nullptr) {
+    told.finding = *chosen.finding;
+    told.property_id = chosen.property->property.id;
+    told.property_name = chosen.property->property.name;
+    told.property_meaning = chosen.property->property.meaning;
+    tell_violations(report, told);
+    const auto found = std::ranges::find_if(report.stalls, [&](const check::Stall& each) {
+      return each.from_ns == told.finding.since_ns || each.refused_ns == told.finding.since_ns;
+    });
+    if (told.property_id == "A2" && found != report.stalls.end()) stall = &*found;
+  } else {
+    if (report.verdict != check::Verdict::kViolated) remark_on_held(report, told);
+    return;
+  }
+  told.has_finding = true;
+  if (program != nullptr && told.finding.kind == Finding::Kind::kNote)
+    told.finding.observed = program->recovery.cause.text;
+  if (program != nullptr)
+    tell_recovery(run, report, *program, told);
+  else if (stall != nullptr)
+    tell_stall(run, report, *stall, told);
+  else
+    tell_chain(run, report, options, told);
+}
+
 }  // namespace
 
 Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& options) {
@@ -417,41 +592,7 @@ Result<Explanation> explain(const sim::RunFile& run, const ExplainOptions& optio
   tell_rules(scenario, told);
   if (chosen.finding == nullptr) told.worst_harm = check::worst_harm_of(report);
   told.symptom = options.symptom;
-  if (options.finding) {
-    told.has_finding = true;
-    told.finding = *options.finding;
-    tell_chain(run, report, options, told);
-    return told;
-  }
-  if ((chosen.finding == nullptr || options.wants_stall) && !report.stalls.empty()) {
-    const check::Stall& stall = report::worst_of(report.stalls);
-    told.has_finding = true;
-    told.symptom = fmt::format("stalled: {}", title_of(stall.cause().kind));
-    told.finding = {.kind = Finding::Kind::kNote,
-                    .subject = {.name = *stall.clients.begin()},
-                    .since_ns = stall.from_ns,
-                    .detected_ns = stall.to_ns(),
-                    .observed = report::stall_text(stall)};
-    tell_stall(run, report, stall, told);
-    return told;
-  }
-  if (chosen.finding == nullptr) {
-    if (report.verdict != check::Verdict::kViolated) remark_on_held(report, told);
-    return told;
-  }
-  told.has_finding = true;
-  told.finding = *chosen.finding;
-  told.property_id = chosen.property->property.id;
-  told.property_name = chosen.property->property.name;
-  told.property_meaning = chosen.property->property.meaning;
-  tell_violations(report, told);
-  const auto stall = std::ranges::find_if(report.stalls, [&](const check::Stall& each) {
-    return each.from_ns == told.finding.since_ns || each.refused_ns == told.finding.since_ns;
-  });
-  if (told.property_id == "A2" && stall != report.stalls.end())
-    tell_stall(run, report, *stall, told);
-  else
-    tell_chain(run, report, options, told);
+  tell_finding(run, report, chosen, options, told);
   return told;
 }
 

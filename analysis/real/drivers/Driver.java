@@ -91,7 +91,7 @@ public class Driver {
         return true;
       }
     } catch (KafkaException error) {
-      // The abort below throws if the error is fatal.
+      System.out.println("warning the transaction failed: " + error);  // the abort below throws if that is fatal
     }
     insist(producer::abortTransaction);
     System.out.println("aborted");
@@ -161,7 +161,10 @@ public class Driver {
   }
 
   public static void main(String[] words) {
-    sun.misc.Signal.handle(new sun.misc.Signal("TERM"), signal -> stopping = true);
+    sun.misc.Signal.handle(new sun.misc.Signal("TERM"), signal -> {
+      System.out.println("closing");
+      stopping = true;
+    });
     int split = List.of(words).indexOf("--");
     for (int i = 0; i < words.length; i++) {
       String[] pair = words[i].split("=", 2);

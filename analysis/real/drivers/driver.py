@@ -5,6 +5,7 @@ usage: driver.py KEY=VALUE... -- SETTING=VALUE...      scenarios/harness/guest/d
 """
 import itertools
 import json
+import logging
 import os
 import random
 import signal
@@ -21,6 +22,7 @@ PARTITIONS = [(name.rpartition("-")[0], int(name.rpartition("-")[2])) for name i
 IS_TRANSACTIONAL = "transactional.id" in SETTINGS or "transactional_id" in SETTINGS
 REJECTED = 64  # the exit code for settings that the library does not accept
 stopping: list[int] = []
+sys.path[:0] = [JOB["path"]] if "path" in JOB else []
 
 
 class Record(NamedTuple):
@@ -34,6 +36,16 @@ class Record(NamedTuple):
 
 def witness(*words: object) -> None:
     os.write(1, (" ".join(map(str, words)) + "\n").encode())
+
+
+class Warnings(logging.Handler):
+    def emit(self, record: logging.LogRecord) -> None:
+        witness("warning", *record.getMessage().split(), *([repr(record.exc_info[1])] if record.exc_info else []))
+
+
+def stop(number: int, _: object) -> None:
+    witness("closing")
+    stopping.append(number)
 
 
 def reject(reason: object) -> NoReturn:
@@ -50,7 +62,8 @@ class Librdkafka:
         self.producer: Any = None
         self.consumer: Any = None
         self.batch = int(SETTINGS.pop("max.poll.records", 1 if JOB["type"] == "consumer" else 500))
-        settings: dict[str, Any] = {**SETTINGS, "bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"], "log_level": 0}
+        settings: dict[str, Any] = {**SETTINGS, "bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"], "log_level": 4,
+                                    "logger": logging.getLogger()}
         try:
             if JOB["type"] != "consumer":
                 self.producer = confluent_kafka.Producer(settings)
@@ -84,6 +97,8 @@ class Librdkafka:
         for each in found:
             if each.error() and each.error().fatal():
                 raise self.kafka.KafkaException(each.error())
+            if each.error():
+                witness("warning", each.error().str())
         return [Record(each.topic(), each.partition(), each.offset(), each.timestamp()[1], each.key(), each.value())
                 for each in found if not each.error()]
 
@@ -163,7 +178,8 @@ class KafkaPython:
 
     def send_offsets(self, ends: dict[tuple[str, int], int]) -> None:
         offsets = {self.kafka.TopicPartition(*place): self.kafka.structs.OffsetAndMetadata(end, "", -1) for place, end in ends.items()}
-        self.producer.send_offsets_to_transaction(offsets, self.consumer.group_metadata())
+        self.producer.send_offsets_to_transaction(offsets, self.consumer.group_metadata() if hasattr(self.consumer, "group_metadata")
+                                                  else SETTINGS["group_id"])
 
     def commit(self) -> None:
         self.consumer.commit()
@@ -176,7 +192,8 @@ class KafkaPython:
         return isinstance(error, self.kafka.errors.KafkaTimeoutError)
 
 
-signal.signal(signal.SIGTERM, lambda number, _: stopping.append(number))
+signal.signal(signal.SIGTERM, stop)
+logging.getLogger().addHandler(Warnings())
 library = Librdkafka() if JOB["library"] == "librdkafka" else KafkaPython()
 prefix = f"{JOB['id']}:{time.monotonic_ns()}:"
 numbers, transactions = itertools.count(), itertools.count(1)
@@ -219,8 +236,8 @@ def end_transaction(ends: dict[tuple[str, int], int]) -> bool:
             insist(library.producer.commit_transaction)
             witness("committed")
             return True
-    except library.errors:
-        pass
+    except library.errors as error:
+        witness("warning", "the transaction failed:", *repr(error).split())
     insist(library.producer.abort_transaction)
     witness("aborted")
     return False

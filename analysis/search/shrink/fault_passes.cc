@@ -54,24 +54,8 @@ bool is_cut_short(const Fault& before, Duration time_before, const Fault& after,
   return end_of(before) <= time_before && end_of(after) > time_after;
 }
 
-// Delta debugging: removes halves, then quarters, down to single faults.
 Candidates with_fewer_faults(const Scenario& scenario) {
-  Candidates candidates;
-  const size_t count = scenario.faults.timeline.size();
-  if (count == 0) return candidates;
-  for (size_t size = count;; size = (size + 1) / 2) {
-    // Starts at the end, where faults that come after the failure are.
-    for (size_t end = count; end > 0; end -= std::min(end, size)) {
-      Scenario next = scenario;
-      auto& timeline = next.faults.timeline;
-      const size_t begin = end - std::min(end, size);
-      timeline.erase(timeline.begin() + static_cast<std::ptrdiff_t>(begin),
-                     timeline.begin() + static_cast<std::ptrdiff_t>(end));
-      candidates.push_back(std::move(next));
-    }
-    if (size == 1) break;
-  }
-  return candidates;
+  return with_fewer_items(scenario, [](auto& each) -> auto& { return each.faults.timeline; });
 }
 
 Candidates with_plainer_faults(const Scenario& scenario) {
@@ -121,6 +105,8 @@ Candidates with_earlier_faults(const Scenario& scenario) {
     Scenario next = scenario;
     for (size_t j = from; j < timeline.size(); ++j)
       set_time(next.faults.timeline[j], timeline[j].at - by);
+    for (scenarios::RequestError& error : next.errors)
+      if (error.at > timeline[from].at - by) error.at = std::max(error.at - by, Duration{});
     next.time = std::max(scenario.time - by, seconds(1));
     next.faults.random.quiet_after = next.time;
     for (size_t j = 0; j < timeline.size(); ++j)

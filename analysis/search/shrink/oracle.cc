@@ -18,10 +18,19 @@ bool has_signature(const scenarios::Scenario& scenario, const std::string& signa
                        signature);
 }
 
+std::optional<scenarios::RunResult> Oracle::run(const scenarios::Scenario& scenario) {
+  scenarios::RunOptions options{.seed = scenario.seed};
+  if (options_.may_run) options.goes_on = [&](const auto&) { return options_.may_run(); };
+  scenarios::RunResult result = scenarios::run_scenario(scenario, options);
+  is_stopped_ |= result.stopped_because.ends_with("interrupted");
+  if (is_stopped_) return std::nullopt;
+  return result;
+}
+
 std::optional<scenarios::Scenario> Oracle::fails(const scenarios::Scenario& candidate) {
   std::string text = scenarios::to_json(candidate);
-  if (rejected_.contains(text)) return std::nullopt;
-  if (keep_going_ && !keep_going_()) {
+  if (is_stopped_ || rejected_.contains(text)) return std::nullopt;
+  if (options_.keep_going && !options_.keep_going()) {
     is_stopped_ = true;
     return std::nullopt;
   }
@@ -29,10 +38,12 @@ std::optional<scenarios::Scenario> Oracle::fails(const scenarios::Scenario& cand
   if (outcome.ok()) {
     outcome.scenario.host = candidate.host;
     ++runs_;
-    const scenarios::RunResult run =
-        scenarios::run_scenario(outcome.scenario, {.seed = outcome.scenario.seed});
-    if (is_alike_(outcome.scenario, run) && (!accepts_ || accepts_(outcome.scenario)))
+    std::optional<scenarios::RunResult> result = run(outcome.scenario);
+    if (result && is_alike_(outcome.scenario, *result) &&
+        (!options_.accepts || options_.accepts(outcome.scenario))) {
+      report_ = std::move(result->report);
       return std::move(outcome.scenario);
+    }
   }
   rejected_.insert(std::move(text));
   return std::nullopt;

@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/harness/run/simulation.h"
+#include "analysis/search/shrink/shrink.h"
 
 namespace faultline::shrink {
 
@@ -17,25 +17,25 @@ class Oracle {
  public:
   using IsAlike = std::function<bool(const scenarios::Scenario&, const scenarios::RunResult&)>;
 
-  // `keep_going` is called before each run; once it returns false, fails() rejects every scenario.
-  // If `accepts` is set, it must also approve a scenario that fails.
-  Oracle(IsAlike is_alike, std::function<bool()> keep_going,
-         std::function<bool(const scenarios::Scenario&)> accepts)
-      : is_alike_(std::move(is_alike)),
-        keep_going_(std::move(keep_going)),
-        accepts_(std::move(accepts)) {}
+  // Once `keep_going` or `may_run` returns false, fails() rejects every scenario. If `accepts` is
+  // set, it must also approve a scenario that fails. `options` must outlive this object.
+  Oracle(IsAlike is_alike, const ShrinkOptions& options)
+      : is_alike_(std::move(is_alike)), options_(options) {}
 
+  // Returns the run of a scenario with its own seed, or nothing if `may_run` has ended it.
+  std::optional<scenarios::RunResult> run(const scenarios::Scenario& scenario);
   // Runs the scenario with its own seed. If it is valid and fails in the same way, returns it as it
   // would be read back from a file; otherwise returns nothing.
   std::optional<scenarios::Scenario> fails(const scenarios::Scenario& candidate);
 
+  const check::CheckReport& report() const { return report_; }  // of the last one that failed
   uint64_t runs() const { return runs_; }
   bool is_stopped() const { return is_stopped_; }
 
  private:
   const IsAlike is_alike_;
-  const std::function<bool()> keep_going_;
-  const std::function<bool(const scenarios::Scenario&)> accepts_;
+  const ShrinkOptions& options_;
+  check::CheckReport report_;
   std::set<std::string> rejected_;
   uint64_t runs_ = 0;
   bool is_stopped_ = false;

@@ -10,6 +10,7 @@
 #include "analysis/search/shrink/oracle.h"
 #include "analysis/search/shrink/passes.h"
 #include "analysis/search/shrink/signature.h"
+#include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/description.h"
@@ -24,14 +25,24 @@ using scenarios::Scenario;
 // Next is what makes later runs steadier or cheaper; then client operations, nodes, topics and
 // configs; then remaining random choices; and last, appearance.
 constexpr Pass kPasses[] = {
-    {"faults", with_fewer_faults},         {"schedule", with_plainer_schedule},
-    {"time", with_shorter_time},           {"earlier faults", with_earlier_faults},
-    {"time", with_shorter_time},           {"administration", with_less_administration},
-    {"operations", with_fewer_operations}, {"clients", with_fewer_clients},
-    {"topics", with_fewer_topics},         {"replicas", with_fewer_replicas},
-    {"brokers", with_fewer_brokers},       {"configs", with_fewer_configs},
-    {"machines", with_plainer_machines},   {"fault parameters", with_plainer_faults},
-    {"fault ids", with_faults_renumbered}, {"seed", with_plainer_seed},
+    {"faults", with_fewer_faults},
+    {"errors", with_fewer_errors},
+    {"error parameters", with_plainer_errors},
+    {"schedule", with_plainer_schedule},
+    {"time", with_shorter_time},
+    {"earlier faults", with_earlier_faults},
+    {"time", with_shorter_time},
+    {"administration", with_less_administration},
+    {"operations", with_fewer_operations},
+    {"clients", with_fewer_clients},
+    {"topics", with_fewer_topics},
+    {"replicas", with_fewer_replicas},
+    {"brokers", with_fewer_brokers},
+    {"configs", with_fewer_configs},
+    {"machines", with_plainer_machines},
+    {"fault parameters", with_plainer_faults},
+    {"fault ids", with_faults_renumbered},
+    {"seed", with_plainer_seed},
     {"round times", with_rounder_faults},
 };
 
@@ -67,23 +78,38 @@ std::set<std::string_view> broken_promises(const check::CheckReport& report) {
   return broken;
 }
 
-Result<std::string> wanted_signature(const Scenario& scenario, uint64_t seed,
-                                     const std::string& property, const ShrinkOptions& options) {
-  const scenarios::RunResult result = scenarios::run_scenario(scenario, {.seed = seed});
-  if (options.shows && options.shows(scenario, result)) return options.symptom;
-  if (options.shows)
-    return fail(ErrorCode::kInvalidArgument,
-                "the run does not show this symptom: " + options.symptom);
-  const std::vector<std::string> all = signatures_of(result.report);
-  const bool is_violated = result.report.verdict == check::Verdict::kViolated;
-  if (property.empty() && !is_violated)
-    return fail(ErrorCode::kInvalidArgument, "the run is " +
-                                                 std::string(to_string(result.report.verdict)) +
-                                                 "; there is nothing to shrink");
+Result<std::string> wanted_signature(const Scenario& scenario, const check::CheckReport& report,
+                                     const ShrinkOptions& options) {
+  const std::vector<std::string> all = signatures_of(report);
+  std::string property = options.property;
+  if (property.empty() && std::ranges::count(all, options.preferred.effect) > 0 &&
+      scenario.expect.violated.empty())
+    return options.preferred.effect;
+  if (property.empty() && !scenario.expect.violated.empty())
+    property = scenarios::property_id(scenario.expect.violated);
+  if (property.empty() && report.verdict != check::Verdict::kViolated)
+    return fail(
+        ErrorCode::kInvalidArgument,
+        "the run is " + std::string(to_string(report.verdict)) + "; there is nothing to shrink");
   if (property.empty()) return all.front();
   for (const std::string& signature : all)
     if (property_of(signature) == property) return signature;
   return fail(ErrorCode::kInvalidArgument, "the run has no finding of " + property);
+}
+
+// What cures the original run should cure the smaller one, so no new cause may have the same
+// effect. At least half of an amount has to remain; otherwise hours of records would shrink to a
+// single one that was in flight.
+bool is_same_failure(const check::Failure& wanted, const check::Failures& before,
+                     const check::Failures& now) {
+  const auto is_it = [&](const check::Failure& each) {
+    return each.is_like(wanted) && 2 * each.amount >= wanted.amount &&
+           std::ranges::includes(wanted.other_causes, each.other_causes);
+  };
+  const auto is_known = [&](const check::Failure& each) {
+    return std::ranges::count(before, each.cause, &check::Failure::cause) > 0;
+  };
+  return std::ranges::any_of(now, is_it) && std::ranges::all_of(now, is_known);
 }
 
 // Returns whether the failure was seen before the faults ended. The time to settle comes later, so
@@ -102,6 +128,48 @@ Scenario with_more_time(const Scenario& scenario, Duration settle_min) {
   patient.settle = std::max(scenario.settle, settle_min) + kMoreTime;
   return patient;
 }
+
+// Decides whether a candidate fails like the first one that does.
+class Likeness {
+ public:
+  Likeness(Duration settle, const FindFailures& failures, const check::Failures& before,
+           Shrunk& shrunk)
+      : settle_(settle), failures_(failures), before_(before), shrunk_(shrunk) {}
+
+  // The smaller scenario should show one failure only. It may violate any property that the
+  // starting point violates; a candidate that violates another one is a different failure.
+  bool holds(const Scenario& candidate, const scenarios::RunResult& run, Oracle& oracle) {
+    const check::Failures found = failures_(candidate, run);
+    if (!is_same_failure(shrunk_.failure, before_, found)) return false;
+    because_ = std::ranges::find(found, shrunk_.failure.cause, &check::Failure::cause)->because;
+    const std::set<std::string_view> now = broken_promises(run.report);
+    if (broken_)
+      return std::ranges::includes(*broken_, now) &&
+             (!shrunk_.is_lasting || lasts(candidate, run, oracle));
+    broken_ = now;
+    shrunk_.is_lasting = lasts(candidate, run, oracle);
+    return true;
+  }
+
+  const std::string& because() const { return because_; }  // in the last candidate with the failure
+
+ private:
+  bool lasts(const Scenario& candidate, const scenarios::RunResult& run, Oracle& oracle) const {
+    if (was_seen_early(candidate, run, shrunk_.failure.effect)) return true;
+    const Scenario patient = with_more_time(candidate, settle_);
+    const std::optional<scenarios::RunResult> longer = oracle.run(patient);
+    return longer && std::ranges::any_of(failures_(patient, *longer), [&](const auto& each) {
+             return 2 * each.amount >= shrunk_.failure.amount;
+           });
+  }
+
+  const Duration settle_;
+  const FindFailures& failures_;
+  const check::Failures& before_;
+  Shrunk& shrunk_;
+  std::optional<std::set<std::string_view>> broken_;
+  std::string because_;
+};
 
 void say_what_is_expected(const std::string& signature, Scenario& scenario) {
   scenario.expect = scenario.expect.limits();
@@ -126,58 +194,64 @@ std::string to_text(const Scenario& scenario) {
 }
 
 Result<Shrunk> shrink(const Scenario& scenario, uint64_t seed, const ShrinkOptions& options) {
-  std::string wanted = options.property;
-  if (wanted.empty() && !scenario.expect.violated.empty())
-    wanted = scenarios::property_id(scenario.expect.violated);
-  TRY_ASSIGN(const std::string signature, wanted_signature(scenario, seed, wanted, options));
-  Shrunk shrunk;
-  shrunk.signature = signature;
-  Scenario start = scenarios::make_concrete(scenario, seed);
+  return shrink(scenario, scenarios::run_scenario(scenario, {.seed = seed}), options);
+}
+
+Result<Shrunk> shrink(const Scenario& scenario, const scenarios::RunResult& run,
+                      const ShrinkOptions& options) {
+  FindFailures failures = options.failures;
+  if (!failures) {
+    TRY_ASSIGN(const std::string signature, wanted_signature(scenario, run.report, options));
+    failures = [signature](const Scenario&, const scenarios::RunResult& each) {
+      return failures_of(each.report, signature);
+    };
+  }
+  const check::Failures all = failures(scenario, run);
+  if (all.empty()) return fail(ErrorCode::kInvalidArgument, "the run does not show this symptom");
+  const auto preferred = std::ranges::find_if(
+      all, [&](const check::Failure& each) { return each.is_like(options.preferred); });
+  Shrunk shrunk{.failure = preferred == all.end() ? all.front() : *preferred};
+  Scenario start = scenarios::make_concrete(scenario, run.seed);
   shrunk.faults_before = start.faults.timeline.size();
+  shrunk.errors_before = start.errors.size();
   start.expect = scenario.expect.limits();
   start.notes.clear();
   start.properties.clear();
-  // The smaller scenario should show one failure only. It may violate any property that the
-  // starting point violates; a candidate that violates another one is a different failure.
-  std::optional<std::set<std::string_view>> broken;
-  const auto has_it = [&](const Scenario& candidate, const scenarios::RunResult& run) {
-    return options.shows ? options.shows(candidate, run) : has_signature(run.report, signature);
-  };
-  const auto lasts = [&](const Scenario& candidate, const scenarios::RunResult& run) {
-    if (!options.shows && was_seen_early(candidate, run, signature)) return true;
-    const Scenario patient = with_more_time(candidate, scenario.settle);
-    return has_it(patient, scenarios::run_scenario(patient, {.seed = patient.seed}));
-  };
-  const auto is_alike = [&](const Scenario& candidate, const scenarios::RunResult& run) {
-    if (!has_it(candidate, run)) return false;
-    const std::set<std::string_view> now = broken_promises(run.report);
-    if (!broken) {
-      broken = now;
-      shrunk.is_lasting = lasts(candidate, run);
-      return true;
-    }
-    return std::ranges::includes(*broken, now) && (!shrunk.is_lasting || lasts(candidate, run));
-  };
-  Oracle oracle(is_alike, options.keep_going, options.accepts);
-  // The starting point must fail, too, when it is read back from a file.
-  std::optional<Scenario> current = oracle.fails(start);
-  if (!current && !oracle.is_stopped())
-    return fail(ErrorCode::kInvalidArgument,
-                "the run does not fail in this way when the plan of its seed is written out");
-  if (!current) current = std::move(start);
+  Likeness likeness(scenario.settle, failures, all, shrunk);
+  Oracle oracle(
+      [&](const Scenario& candidate, const scenarios::RunResult& each) {
+        return likeness.holds(candidate, each, oracle);
+      },
+      options);
   const auto finished = [&](Scenario smaller) {
     smaller.name = scenario.name + "-shrunk";
-    if (!options.shows) say_what_is_expected(signature, smaller);
+    if (!options.failures) say_what_is_expected(shrunk.failure.effect, smaller);
     return smaller;
   };
   const auto on_success = [&](std::string_view pass, const Scenario& smaller) {
+    shrunk.failure.because = likeness.because();
     if (options.on_progress) options.on_progress(pass, finished(smaller), oracle.runs());
   };
+  // The starting point must fail, too, when it is read back from a file.
+  std::optional<Scenario> current = oracle.fails(with_errors_that_struck(start, run));
+  if (current && current->errors.size() != start.errors.size()) on_success("errors", *current);
+  if (!current) current = oracle.fails(start);
+  if (!current && !oracle.is_stopped())
+    return fail(ErrorCode::kInvalidArgument,
+                "the run does not fail in this way when the plan of its seed is written out");
+  const bool has_failed = current.has_value();
+  if (!current) current = std::move(start);
+  // Real programs take most of the time of a run.
+  if (scenarios::has_applications(*current))
+    for (const Pass& pass :
+         {Pass{"clients", with_fewer_clients}, Pass{"time", with_shorter_settle}})
+      run_pass(pass, oracle, on_success, *current);
   for (bool goes_on = true; goes_on && !oracle.is_stopped();) {
     goes_on = false;
     for (const Pass& pass : kPasses) goes_on |= run_pass(pass, oracle, on_success, *current);
   }
   shrunk.scenario = finished(std::move(*current));
+  shrunk.report = has_failed ? oracle.report() : run.report;
   shrunk.runs = oracle.runs();
   shrunk.is_minimal = !oracle.is_stopped();
   return shrunk;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shrinking: turns a scenario and a seed that fail into the smallest scenario found that fails in
-// the same way. Each fault in its timeline is necessary. First, everything that the seed drew for
-// the plan becomes explicit; the remaining draws keep their keys when others are removed (design
-// decision D5).
+// the same way (check::Failure). Each of its faults and errors is necessary. First, everything that
+// the seed drew for the plan becomes explicit; the remaining draws keep their keys when others are
+// removed (design decision D5).
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "broker/base/result.h"
+#include "model/check/failure.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/scenario.h"
 
@@ -21,12 +22,19 @@ namespace faultline::shrink {
 // become so short that it fails only because a client is still waiting.
 inline constexpr Duration kMoreTime = seconds(60);
 
+// Returns the failures of a run that are of interest, the worst first.
+using FindFailures =
+    std::function<check::Failures(const scenarios::Scenario&, const scenarios::RunResult&)>;
+
 struct ShrinkOptions {
   // Id of the property whose failure must remain; empty: the most important failure.
   std::string property;
-  // Replaces `property`: what every smaller run must show, and the name of this symptom.
-  std::function<bool(const scenarios::Scenario&, const scenarios::RunResult&)> shows;
-  std::string symptom;
+  // Replaces the findings of the checkers, for example by a symptom.
+  FindFailures failures;
+  // If the run has a failure like this one, it is kept instead of the worst.
+  check::Failure preferred;
+  // Called during each run; false ends that run and the search.
+  std::function<bool()> may_run;
   // Called before each run; false ends the search with the best scenario so far. Empty: search
   // until no pass helps.
   std::function<bool()> keep_going;
@@ -38,9 +46,11 @@ struct ShrinkOptions {
 
 struct Shrunk {
   scenarios::Scenario scenario;  // with its seed; it expects the violated property
-  std::string signature;
+  check::Failure failure;        // its words are those of the smaller run
+  check::CheckReport report;     // of that run
   uint64_t runs = 0;
   size_t faults_before = 0;
+  size_t errors_before = 0;
   // True if no pass can remove anything else; false if the search was stopped.
   bool is_minimal = false;
   // True if the run also fails when it has kMoreTime to settle. Then the smaller scenario does,
@@ -50,6 +60,9 @@ struct Shrunk {
 
 // Fails with kInvalidArgument if the run does not fail, or has no finding of this property.
 Result<Shrunk> shrink(const scenarios::Scenario& scenario, uint64_t seed,
+                      const ShrinkOptions& options);
+// The same for a run of the scenario that has been simulated already.
+Result<Shrunk> shrink(const scenarios::Scenario& scenario, const scenarios::RunResult& run,
                       const ShrinkOptions& options);
 
 // Formats a scenario as a person would write it: leaves out what follows from the rest.

@@ -159,6 +159,16 @@ std::vector<std::string> signatures_of(const check::CheckReport& report) {
   return texts;
 }
 
+check::Failures failures_of(const check::CheckReport& report, const std::string& signature) {
+  check::Failures all;
+  for (const check::PropertyResult& property : report.properties)
+    for (const Finding& finding : property.findings)
+      if (signature_of(property, finding) == signature)
+        std::ranges::move(check::failures_of(signature, property, finding, report),
+                          std::back_inserter(all));
+  return all;
+}
+
 std::string current_signature(std::string_view stored) {
   const size_t rule = stored.find(": ");
   if (rule == stored.npos) return std::string(stored);

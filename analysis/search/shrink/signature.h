@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Two failures are the same if they break the same rule of the same property. Offsets, records and
-// times differ between runs of one bug.
+// The signature of a finding is its property and its rule. Offsets, records and times differ
+// between runs of one bug.
 #pragma once
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "model/check/report.h"
+#include "model/check/failure.h"
 
 namespace faultline::shrink {
 
@@ -18,6 +18,9 @@ std::string signature_of(const check::PropertyResult& property, const check::Fin
 // Returns all signatures of a run, each once, the most important first: violations before permitted
 // losses and notes, and topics of users before Kafka's internal ones.
 std::vector<std::string> signatures_of(const check::CheckReport& report);
+
+// Returns the failures whose effect is this signature.
+check::Failures failures_of(const check::CheckReport& report, const std::string& signature);
 
 // Returns the signature that a file contains as signature_of() returns it. Earlier releases stored
 // the sentence of the rule instead of its id.

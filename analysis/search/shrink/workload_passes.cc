@@ -36,6 +36,7 @@ void set_time(Scenario& scenario, Duration time) {
   scenario.faults.random.quiet_after = time;
   std::erase_if(scenario.faults.timeline, [&](const Fault& fault) { return fault.at >= time; });
   std::erase_if(scenario.operations, [&](const auto& operation) { return operation.at >= time; });
+  std::erase_if(scenario.errors, [&](const auto& error) { return error.at >= time; });
   for (Client& client : scenario.clients) {
     if (client.stop && *client.stop >= time) client.stop.reset();
   }
@@ -78,6 +79,13 @@ Candidates with_shorter_time(const Scenario& scenario) {
     next.settle = seconds(count);
     candidates.push_back(std::move(next));
   }
+  return candidates;
+}
+
+Candidates with_shorter_settle(const Scenario& scenario) {
+  Candidates candidates;
+  for (const Duration settle : {seconds(30), seconds(60)})
+    if (settle < scenario.settle) candidates.emplace_back(scenario).settle = settle;
   return candidates;
 }
 

@@ -104,7 +104,15 @@ OutcomeLines harm_lines(const check::CheckReport& report) {
         {kind.label,
          fmt::format("{}: {}", kind.text(grouped(harm.*kind.count)), check::list_text(clients)),
          Mood::kWarning});
-    std::ranges::move(cause_lines(kind, report), std::back_inserter(lines));
+    const auto is_told = [&](const check::HarmCause& each) {
+      return (each.cause.kind == check::Cause::kEnded && each.cause.exchange.empty()) ||
+             (!report.stalls.empty() && each.cause.text == worst_of(report.stalls).cause().text);
+    };
+    if (kind.count != &Harm::unrecovered ||
+        !std::ranges::all_of(check::causes_of(kind, report), is_told))
+      std::ranges::move(cause_lines(kind, report), std::back_inserter(lines));
+    else
+      lines.back().text += "; the cause is above";
   }
   add_unseen(report, lines);
   return lines;

@@ -15,6 +15,7 @@
 #include "scenarios/harness/guest/wire_group.h"
 #include "scenarios/harness/guest/wire_names.h"
 #include "scenarios/harness/guest/wire_reads.h"
+#include "scenarios/harness/guest/wire_requests.h"
 #include "scenarios/harness/guest/wire_tap.h"
 #include "scenarios/harness/guest/wire_transactions.h"
 #include "scenarios/harness/run/site_events.h"
@@ -69,6 +70,7 @@ struct ClusterTraffic {
                  bool is_far)
       : hosts(hosts_of(is_far ? life.far_cluster : life.cluster)),
         names(&env.probe, signals.writers, is_far ? kFarClients : 0),
+        requests(env.probe, is_far ? kFarClients : 0, names, hosts),
         transactions(env.probe, names),
         sends(env.probe, env.clock, names, is_far ? life.sent_far : life.sent,
               delivery_timeout_of(client)),
@@ -78,8 +80,8 @@ struct ClusterTraffic {
         connect(env.probe, names) {}
 
   std::vector<WireListener*> listeners(WireListener* effects) {
-    std::vector<WireListener*> all{&names,  effects,  &transactions, &sends,
-                                   &groups, &commits, &reads,        &connect};
+    std::vector<WireListener*> all{&names,  &requests, effects, &transactions, &sends,
+                                   &groups, &commits,  &reads,  &connect};
     std::erase(all, nullptr);
     return all;
   }
@@ -91,6 +93,7 @@ struct ClusterTraffic {
 
   const std::vector<std::string> hosts;
   WireNames names;
+  WireRequests requests;
   WireTransactions transactions;
   WireSends sends;
   WireGroup groups;
@@ -138,12 +141,18 @@ class ApplicationObserver final : public guest::GuestObserver {
     if (far_.node_at(host) > 0) far_tap_.received(connection.number, bytes);
     effects_.received(connection);
   }
+  void disconnected(const guest::Connection& connection, bool is_by_guest) override {
+    if (is_killed_) return;
+    tap_.disconnected(connection.number, is_by_guest);
+    far_tap_.disconnected(connection.number, is_by_guest);
+  }
   void will_send(const guest::Connection& connection, std::string_view bytes) override {
     effects_.will_send(connection, bytes);
   }
   void on_effect(const guest::FileEffect& effect, bool is_after) override {
     effects_.pass(effect_name(effect), is_after);
   }
+  void note_kill() { is_killed_ = true; }  // the program does not close these connections itself
   bool is_halted() const override { return effects_.is_halted(); }
   bool ended(int exit_code) override {
     tap_.end();
@@ -177,6 +186,7 @@ class ApplicationObserver final : public guest::GuestObserver {
   WireTap tap_;
   WireTap far_tap_;
   std::set<std::string> other_kafkas_;  // hosts
+  bool is_killed_ = false;
 };
 
 class ApplicationProgram final : public sim::Program, private FolderDisk {
@@ -200,8 +210,12 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
       };
     auto observer =
         std::make_unique<ApplicationObserver>(env, client, options, life, signals, time_);
+    observer_ = observer.get();
     guest_ = guest::make_guest_program(env, std::move(options), std::move(observer));
   }
+  ~ApplicationProgram() override { observer_->note_kill(); }
+  ApplicationProgram(const ApplicationProgram&) = delete;
+  ApplicationProgram& operator=(const ApplicationProgram&) = delete;
 
   Task<void> run() override {
     const Result<void> slept = co_await time_.sleep_until(time_.start());
@@ -251,7 +265,8 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   const Client& client_;
   RunSignals& signals_;
   std::unique_ptr<sim::Program> guest_;
-  Scope scope_;  // last member: its tasks use the others
+  ApplicationObserver* observer_ = nullptr;  // `guest_` owns it
+  Scope scope_;                              // last member: its tasks use the others
 };
 
 }  // namespace

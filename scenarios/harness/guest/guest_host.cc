@@ -114,8 +114,8 @@ std::vector<std::string> log_levels_of(const Scenario& scenario) {
           "state.change.logger=INFO"};
 }
 
-std::string driver_name(ClientLibrary library) {
-  return std::string(kDriverOf) + std::string(library_of(library).id);
+std::string driver_name(const Client& client) {
+  return std::string(kDriverOf) + library_with_folder(client);
 }
 
 class RunningGuests final : public RunningApplications {
@@ -273,7 +273,7 @@ class RunningGuests final : public RunningApplications {
     if (client.worker != WorkerKind::kNone) return worker_options(with_addresses(whole_, client));
     if (client.type == ClientType::kApplication)
       return options_for(client.id, {"/bin/sh", "-c", client.command});
-    const Result<BrokerSoftware> driver = find_(driver_name(client.library));
+    const Result<BrokerSoftware> driver = find_(driver_name(client));
     ASSERT(driver.has_value());  // a run does not begin if a library is missing
     std::vector<std::string> words = driver->words;
     std::ranges::move(driver_arguments(scenario_, client), std::back_inserter(words));
@@ -335,9 +335,9 @@ std::string GuestHost::why_no_brokers(const std::string& software) const {
   return found ? std::string() : found.error().detail;
 }
 
-std::string GuestHost::why_no_library(ClientLibrary library) const {
+std::string GuestHost::why_no_library(const Client& client) const {
   if (!find_) return "no client library can run here";
-  const Result<BrokerSoftware> found = find_(driver_name(library));
+  const Result<BrokerSoftware> found = find_(driver_name(client));
   return found ? std::string() : found.error().detail;
 }
 

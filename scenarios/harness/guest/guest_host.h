@@ -22,7 +22,7 @@ class GuestHost final : public ApplicationHost {
 
   bool may_run_commands() const override { return commands_ == Commands::kAllowed; }
   std::string why_no_brokers(const std::string& software) const override;
-  std::string why_no_library(ClientLibrary library) const override;
+  std::string why_no_library(const Client& client) const override;
   std::string why_no_plugins(const Scenario& scenario) const override;
   std::string properties_of(const Scenario& scenario, size_t index) const override;
   std::unique_ptr<RunningApplications> begin(const Scenario& scenario, RunSignals& signals,

@@ -234,6 +234,7 @@ void WireSends::note_acks(const Batch& batch,
     if (found == open_.end()) continue;  // an earlier response settled it
     const Sends::iterator known = found->second;
     known->second.connection = 0;
+    known->second.error = answer.error_code;
     if (!is_over) continue;
     open_.erase(found);
     const Instant given_up = known->second.given_up;
@@ -257,7 +258,10 @@ void WireSends::note_acks(const Batch& batch,
 void WireSends::on_end() {
   for (const auto& [sent, known] : open_)
     emit(probe_, sent.producer,
-         history::SendUnknown{.send_id = sent.id, .error = "the process has ended"});
+         history::SendUnknown{.send_id = sent.id,
+                              .error = std::string(known->second.error == KafkaError::kNone
+                                                       ? "the process has ended"
+                                                       : wire::to_string(known->second.error))});
   open_.clear();
   sent_.clear();
   latest_.clear();

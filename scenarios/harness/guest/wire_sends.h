@@ -71,6 +71,7 @@ class WireSends final : public WireListener {
     Sent sent;
     uint64_t connection = 0;  // connection on which it waits for a response; 0: none
     Instant given_up = Instant::far_future();  // from then on, its library ignores a response
+    wire::KafkaError error{};                  // the latest
   };
   // What the timestamps of one client's records to one topic have shown.
   struct Stamps {

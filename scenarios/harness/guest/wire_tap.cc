@@ -30,6 +30,16 @@ void WireTap::received(uint64_t connection, std::string_view bytes) {
     on_answer(tapped, **frame);
 }
 
+void WireTap::disconnected(uint64_t connection, bool is_by_client) {
+  const auto ended = connections_.extract(connection);
+  if (!ended) return;
+  std::vector<int64_t> unanswered;
+  for (const auto& [id, exchange] : ended.mapped().exchanges)
+    unanswered.push_back(static_cast<int64_t>(exchange.number));
+  for (WireListener* listener : listeners_)
+    listener->on_disconnect(ended.mapped().node, is_by_client, unanswered);
+}
+
 void WireTap::end() {
   for (WireListener* listener : listeners_) listener->on_end();
 }

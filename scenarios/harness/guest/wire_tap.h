@@ -34,6 +34,8 @@ class WireListener {
   virtual void on_request(const Exchange& exchange, const Slice& body) = 0;
   virtual void on_answer(const Exchange& exchange, const Slice& body) = 0;
   virtual void on_end() {}  // the process has ended; there will be no more responses
+  virtual void on_disconnect(int32_t /*node*/, bool /*is_by_client*/,
+                             const std::vector<int64_t>& /*unanswered*/) {}
 };
 
 class WireTap {
@@ -44,6 +46,8 @@ class WireTap {
   // `node`: the one at the other end of the connection.
   void sent(uint64_t connection, std::string_view bytes, int32_t node = -1);
   void received(uint64_t connection, std::string_view bytes);
+  // Does nothing if the connection is unknown, or has ended already.
+  void disconnected(uint64_t connection, bool is_by_client);
   void end();
 
  private:

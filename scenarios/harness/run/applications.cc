@@ -16,7 +16,7 @@ std::string why_no_brokers(const Scenario& scenario, sim::BrokerRelease release)
   if (scenario.cluster.has_own_brokers()) return {};
   const std::string software = software_of(scenario.cluster, release);
   const bool may_run = scenario.host != nullptr && scenario.host->may_run_commands();
-  if (!is_kafka_release(software) && !may_run)
+  if (needs_permission(software) && !may_run)
     return fmt::format(
         "cluster.software is a program of this machine, `{}`; --allow-commands lets it start",
         software);
@@ -43,7 +43,10 @@ std::string why_no_applications(const Scenario& scenario) {
   for (const Client& client : scenario.clients) {
     if (client.library == ClientLibrary::kBuiltIn) continue;
     if (scenario.host == nullptr) return fmt::format("{} cannot run here", library_of(client).id);
-    if (std::string why = scenario.host->why_no_library(client.library); !why.empty()) return why;
+    if (!client.library_folder.empty() && !may_run)
+      return fmt::format("client \"{}\" runs the code in {}; --allow-commands permits it",
+                         client.id, client.library_folder);
+    if (std::string why = scenario.host->why_no_library(client); !why.empty()) return why;
   }
   for (const sim::BrokerRelease release : releases_of(scenario))
     if (std::string why = why_no_brokers(scenario, release); !why.empty()) return why;

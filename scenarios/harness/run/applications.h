@@ -43,7 +43,7 @@ class ApplicationHost {
   // Returns why the brokers cannot run here, such as a missing release, or an empty string.
   virtual std::string why_no_brokers(const std::string& software) const = 0;
   // Returns why a library cannot run here, with the command that installs it, or an empty string.
-  virtual std::string why_no_library(ClientLibrary library) const = 0;
+  virtual std::string why_no_library(const Client& client) const = 0;
   // The same for the workers of Connect and MirrorMaker, and for the remote store.
   virtual std::string why_no_plugins(const Scenario& scenario) const = 0;
   // Returns the server.properties of this node of Cluster::nodes().

@@ -9,6 +9,7 @@
 
 #include "broker/base/assert.h"
 #include "scenarios/harness/run/draw_cluster.h"
+#include "scenarios/harness/run/draw_errors.h"
 #include "scenarios/harness/run/draw_search.h"
 #include "scenarios/harness/run/draw_workload.h"
 #include "scenarios/harness/run/stream_topics.h"
@@ -130,12 +131,13 @@ void turn_chance(Ratio& value, const Ratio& standard, FaultKind kind, std::strin
 }  // namespace
 
 std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
-  std::vector<Override> settings;
+  std::vector<Override> settings = draw_errors(scenario, seed);
   const RandomFaults& random = scenario.faults.random;
   if (scenario.faults.episodes > 0 && (random.clusters || random.workloads))
     return draw_search(scenario, seed);
   if (random.profile != FaultProfile::kSwarm || !random.knobs) return settings;
-  if (random.clusters) settings = draw_cluster(scenario, seed);
+  if (random.clusters)
+    std::ranges::move(draw_cluster(scenario, seed), std::back_inserter(settings));
   if (random.workloads)
     std::ranges::move(draw_workload(scenario, seed), std::back_inserter(settings));
   for (const SwarmSetting& knob : kClusterKnobs) {

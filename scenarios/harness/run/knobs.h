@@ -12,7 +12,7 @@
 namespace faultline::scenarios {
 
 // Returns the settings of clients, topics, disk and network that this seed changes, as for `--set`.
-// Returns none unless the scenario is a swarm or a search (draw_search.h).
+// Returns none unless the scenario is a swarm or a search (draw_search.h), or draws errors.
 std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed);
 
 // Returns the fault of a budget after varying the numbers that the file leaves at their defaults.

@@ -34,6 +34,10 @@ class LimitChecks {
     if (expect_.catch_up_max) judge_catch_ups(*expect_.catch_up_max);
     if (report_.failover) judge_failover(*report_.failover);
     note_unmeasured();
+    // Like an exit code, these limits test a program, whether or not the brokers were tested.
+    if ((limit_of(&Harm::unrecovered) >= 0 || limit_of(&Harm::clients_ended) >= 0) &&
+        std::ranges::any_of(report_.account, &check::ClientAccount::has_spoken))
+      report_.untested.clear();
     if (report_.load.scale.is_on()) note_too_fine();
     result_.verdict = result_.violations > 0 ? check::Verdict::kViolated : check::Verdict::kHeld;
     if (result_.checks > 0) report_.properties.push_back(std::move(result_));
@@ -221,6 +225,8 @@ class LimitChecks {
                       check::length_text(client.unseen_ns));
       doubt(expect_.write_silence_max && client.unseen_ns > expect_.write_silence_max->ns,
             "write_silence_max", unseen);
+      doubt_count(client.recovery.state == check::Recovery::kUndecided, &Harm::unrecovered,
+                  client.recovery.cause.text);
       doubt_count(client.unseen_ns > 0 && is_own, &Harm::refused, unseen);
       doubt_count(is_program && client.sent > 0, &Harm::unsent,
                   fmt::format("the wire does not show which records were due in {}", client.name));

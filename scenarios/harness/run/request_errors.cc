@@ -14,6 +14,7 @@ server::ScriptedError to_scripted(const RequestError& error) {
   ASSERT(is_known);  // schema/resolve_errors.cc has checked it
   scripted.from = error.at;
   scripted.takes_effect = error.takes_effect;
+  scripted.is_realistic = error.is_realistic;
   scripted.delay = error.delay;
   scripted.api = error.api;
   scripted.client = error.client;
@@ -39,14 +40,15 @@ void FailedRequests::on_event(const sim::EventView& event) {
     if (failed.number >= 1 && failed.number <= counts_.size()) ++counts_[failed.number - 1];
     if (list_.size() < kListedMax)
       list_.push_back({nanoseconds(event.header.time_ns), brokers_[event.header.node], failed.api,
-                       failed.client_id, failed.error});
+                       failed.client_id, failed.error, failed.number - 1});
   });
 }
 
 void FailedRequests::add_to(check::CheckReport& report) const {
   for (size_t i = 0; i < errors_.size(); ++i) {
     const Ratio& chance = errors_[i].probability;
-    if (counts_[i] > 0 || chance.numerator < chance.denominator) continue;
+    if (counts_[i] > 0 || errors_[i].is_realistic || chance.numerator < chance.denominator)
+      continue;
     report.doubts.push_back(fmt::format("errors[{}]: no request met this error", i));
   }
 }

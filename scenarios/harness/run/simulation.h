@@ -80,6 +80,7 @@ struct FailedRequest {
   std::string api;
   std::string client;
   std::string error;
+  size_t index = 0;  // in Scenario::errors
 };
 
 // A kind of place at which a fault could have struck an application.

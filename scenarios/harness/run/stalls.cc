@@ -9,6 +9,7 @@
 #include "broker/server/server_events.h"
 #include "model/stalls/client_causes.h"
 #include "scenarios/harness/run/aimed_faults.h"
+#include "scenarios/harness/run/applications.h"
 #include "scenarios/harness/run/build_world.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/lasting_causes.h"
@@ -48,7 +49,7 @@ check::ClientSetup setup_of(const Client& client) {
   if (client.type == ClientType::kProducer) {
     setup.linger_ns = ns("linger.ms");
     if (!client.topics.empty() && !setup.is_program) setup.writes = client.topics.front();
-    if (!setup.is_program) setup.gap_ns = client.rate.per.ns / client.rate.count;
+    setup.gap_ns = client.rate.per.ns / client.rate.count;
     // A gap of 16 times the mean has a probability of 1 in 9 million.
     if (client.arrivals == Arrivals::kRandom)
       setup.first_send_ns = 16 * (client.rate.per.ns / client.rate.count);
@@ -65,6 +66,7 @@ check::ClientSetup setup_of(const Client& client) {
   setup.starts_at_end = client_text(client, "auto.offset.reset") != "earliest";
   setup.is_static = client.config.contains("group.instance.id");
   setup.has_epochs = client_text(client, "group.protocol") == "consumer";
+  setup.session_ns = ns("session.timeout.ms");
   setup.poll_interval_ns = ns("max.poll.interval.ms");
   if (client_integer(client, "fetch.min.bytes") > 1) setup.fetch_wait_ns = ns("fetch.max.wait.ms");
   if (!setup.group.empty() && client.type == ClientType::kConsumer &&
@@ -74,6 +76,11 @@ check::ClientSetup setup_of(const Client& client) {
   return setup;
 }
 
+bool has_client_id(const Client& client, const std::string& client_id) {
+  const auto own = client.config.find("client.id");
+  return client_id == (own == client.config.end() ? client.id : own->second);
+}
+
 // Returns the nodes of the clients with this client.id; -1 if it belongs to none of them.
 std::vector<int32_t> senders_of(const Scenario& scenario, const std::string& client_id) {
   std::vector<int32_t> nodes;
@@ -81,8 +88,7 @@ std::vector<int32_t> senders_of(const Scenario& scenario, const std::string& cli
       static_cast<int32_t>(scenario.cluster.brokers.size() + scenario.cluster.controllers.size());
   for (const Client& each : scenario.clients) {
     ++node;
-    const auto own = each.config.find("client.id");
-    if (client_id == (own == each.config.end() ? each.id : own->second)) nodes.push_back(node);
+    if (has_client_id(each, client_id)) nodes.push_back(node);
   }
   if (nodes.empty()) nodes.push_back(-1);
   return nodes;
@@ -205,7 +211,14 @@ void Denials::on_event(const sim::EventView& event) {
   std::string text = lockout_in(event);
   check::deliver<check::EventTypes<server::RequestFailed>>(
       event, [&](const server::RequestFailed& failed) {
-        text = fmt::format("{} failed on demand with {}", failed.api, failed.error);
+        // The requests of a program show what it made of the error.
+        if (std::ranges::any_of(scenario_.clients,
+                                [&](const Client& each) {
+                                  return !each.is_program() &&
+                                         has_client_id(each, failed.client_id);
+                                }) ||
+            !has_applications(scenario_))
+          text = fmt::format("{} failed on demand with {}", failed.api, failed.error);
         const size_t index = failed.number - 1;
         for (const int32_t node : senders_of(scenario_, failed.client_id))
           checks_.disturb(node,

@@ -282,9 +282,10 @@ void describe_application(Visitor& v, Client& client, bool applies) {
 void describe_library(Visitor& v, Client& client) {
   v.choice({.name = "library",
             .doc = "The library that plays a producer, consumer or processor. `config` then has "
-                   "that library's names.",
+                   "that library's names. \"java@FOLDER\" takes it from a folder.",
             .applies = client.type != ClientType::kApplication,
-            .applies_to = "clients other than applications"},
+            .applies_to = "clients other than applications",
+            .folder = &client.library_folder},
            client.library, kLibraries);
 }
 

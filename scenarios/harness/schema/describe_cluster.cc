@@ -270,7 +270,8 @@ void describe_cluster(Visitor& v, Cluster& cluster) {
       {.name = "software",
        .doc = "The software of the brokers: \"faultline\" (this project's own broker), "
               "\"kafka\" or a release such as \"kafka-4.1.0\" (Apache Kafka, which `./dev kafka` "
-              "installs), or a command that starts another broker."},
+              "installs), \"kafka@FOLDER\" (an unpacked release), or a command that starts another "
+              "broker."},
       cluster.software, Names::kAnything);
   v.choice(
       {.name = "release",

@@ -46,6 +46,10 @@ void describe_error(Visitor& v, RequestError& error) {
   v.integer({.name = "times", .doc = "How many of them fail; 0: all."}, error.times,
             {0, 1'000'000'000});
   v.ratio({.name = "probability", .doc = "Chance that such a request fails."}, error.probability);
+  v.boolean({.name = "realistic",
+             .doc = "Whether the error waits for a request that Kafka could answer like this. The "
+                    "run then counts even if no such request comes."},
+            error.is_realistic);
 }
 
 }  // namespace

@@ -339,6 +339,9 @@ void describe_random(Visitor& v, Scenario& scenario) {
            .doc = "With episodes and `clusters`, every third seed starts with the oldest of these "
                   "releases, and restarts nodes with any of them."},
           random.releases, release_words().first(release_words().size() - 1));
+  v.integer({.name = "errors",
+             .doc = "Each seed adds up to this many `errors`, which Kafka could send at any time."},
+            random.errors, {0, 100});
   v.duration({.name = "from", .doc = "Time before which no random fault starts."}, random.from,
              kTime);
   v.duration({.name = "quiet_after",

@@ -85,6 +85,7 @@ struct RandomFaults {
   bool workloads = false;
   // With episodes, these two need no swarm, and mean what run/draw_search.h draws.
   std::vector<std::string> releases;  // "4.0"
+  int64_t errors = 0;  // a seed adds at most so many to Scenario::errors (run/draw_errors.h)
   Duration from = seconds(1);
   Duration quiet_after;             // no random fault starts later; default: end of the run
   std::vector<FaultBudget> budget;  // sorted by kind; each kind appears at most once

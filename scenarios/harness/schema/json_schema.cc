@@ -58,6 +58,19 @@ JsonValue enumeration(const std::vector<Word>& words) {
   return schema;
 }
 
+JsonValue word_schema(const OutlineKey& key) {
+  const std::vector<Word>& words = key.words;
+  if (!key.takes_folder) return enumeration(words);
+  std::string names;
+  for (const Word& word : words) names.append(names.empty() ? "" : "|").append(word.name);
+  JsonValue with_folder;
+  set(with_folder, "type", json_text("string"));
+  set(with_folder, "pattern", json_text("^(" + names + ")@."));
+  JsonValue schema;
+  set(schema, "anyOf", list_of({enumeration(words), std::move(with_folder)}));
+  return schema;
+}
+
 void limit(JsonValue& schema, int64_t min, int64_t max) {
   if (min != INT64_MIN) set(schema, "minimum", json_integer(min));
   if (max != INT64_MAX) set(schema, "maximum", json_integer(max));
@@ -179,7 +192,7 @@ JsonValue value_schema(const OutlineKey& key) {
     case KeyKind::kRatio: return reference("ratio");
     case KeyKind::kLatency: return reference("latency");
     case KeyKind::kWindow: return reference("window");
-    case KeyKind::kWord: return enumeration(key.words);
+    case KeyKind::kWord: return word_schema(key);
     case KeyKind::kWords: {
       JsonValue schema = of_type("array");
       set(schema, "items", enumeration(key.words));

@@ -63,6 +63,11 @@ const check::Library& library_of(ClientLibrary library) {
   return check::libraries()[std::max<size_t>(1, static_cast<size_t>(library)) - 1];
 }
 
+std::string library_with_folder(const Client& client) {
+  return fmt::format("{}{}{}", library_of(client).id, client.library_folder.empty() ? "" : "@",
+                     client.library_folder);
+}
+
 std::span<const metadata::ConfigDef> config_defs_of(const Client& client) {
   constexpr std::array kTypes{ClientType::kProducer, ClientType::kConsumer, ClientType::kProcessor};
   static const std::deque<LibraryDefs> kDefs = [&] {
@@ -93,6 +98,9 @@ std::string name_in_library(const Client& client, std::string_view key) {
 
 void resolve_library(Client& client, const std::string& path, const Places& places,
                      Report& report) {
+  if (client.library == ClientLibrary::kBuiltIn && !client.library_folder.empty())
+    report.error(places.find(path + ".library"), path + ".library",
+                 "the built-in client has no folder");
   if (client.library == ClientLibrary::kBuiltIn) return;
   const auto refuse = [&](const std::string& key, std::string_view why) {
     const std::string at = path + "." + key;

@@ -18,6 +18,9 @@ namespace faultline::scenarios {
 const check::Library& library_of(ClientLibrary library);
 inline const check::Library& library_of(const Client& client) { return library_of(client.library); }
 
+// Returns the value of the key `library`, such as "java" or "kafka-python@old".
+std::string library_with_folder(const Client& client);
+
 // Returns the settings that the client may have. A real library checks unknown ones itself.
 std::span<const metadata::ConfigDef> config_defs_of(const Client& client);
 

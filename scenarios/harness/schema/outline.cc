@@ -78,6 +78,7 @@ class Outliner final : public Visitor {
         add(key, KeyKind::kWord,
             has_default ? json_quoted(words[static_cast<size_t>(value)].name) : std::string());
     added.words.assign(words.begin(), words.end());
+    added.takes_folder = key.folder != nullptr;
     if (selector) stack_.back().selector = key.name;
   }
   void words(const Key& key, std::vector<std::string>&, std::span<const Word> words) override {

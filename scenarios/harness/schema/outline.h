@@ -50,6 +50,7 @@ struct OutlineKey {
   std::string none;     // the word that stands for "no duration"
   std::string key_doc;  // documentation of a map's keys
   bool required = false;
+  bool takes_folder = false;  // see Key::folder
   Bounds bounds;
   std::vector<Word> words;  // values, or keys of a map
   std::vector<const metadata::ConfigDef*> configs;

@@ -353,7 +353,12 @@ void Reader::when(const Key& at, const Key& between, Duration& first, Duration& 
 void Reader::word(const Key& key, int& value, std::span<const Word> words, bool selector) {
   const JsonValue* found = take(key);
   if (found == nullptr) return;
-  const Read<int> read = read_word(*found, words);
+  JsonValue word = *found;
+  if (const size_t at = word.text.find('@'); key.folder != nullptr && at < word.text.size() - 1) {
+    *key.folder = word.text.substr(at + 1);
+    word.text.resize(at);
+  }
+  const Read<int> read = read_word(word, words);
   accept(*found, path_of(key.name), read, value);
   // The valid keys depend on the selector. If it is wrong, further errors in this object mean
   // little.

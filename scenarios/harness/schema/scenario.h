@@ -149,6 +149,7 @@ struct Client {
   std::string id;
   ClientType type = ClientType::kProducer;
   ClientLibrary library = ClientLibrary::kBuiltIn;
+  std::string library_folder;       // empty: the installed library
   std::vector<std::string> topics;  // at least one
   std::string user;                 // the user it logs in as; empty: a superuser
   Duration start;                   // since the start of the run
@@ -277,6 +278,7 @@ struct RequestError {
   int64_t skip = 0;
   int64_t times = 1;  // 0: always
   Ratio probability{1, 1};
+  bool is_realistic = false;  // see broker/server/realistic_errors.h
 };
 
 enum class Verdict : uint8_t { kHeld, kViolated, kUnknown };

@@ -109,7 +109,15 @@ void warn_of_limits(const Scenario& scenario, const Places& places, Report& repo
 }  // namespace
 
 bool is_kafka_release(std::string_view software) {
-  return software == kKafka || !kafka_version(software).empty();
+  return software == kKafka || !kafka_version(software).empty() || !kafka_folder(software).empty();
+}
+
+std::string_view kafka_folder(std::string_view software) {
+  return software.starts_with("kafka@") ? software.substr(kKafka.size() + 1) : std::string_view();
+}
+
+bool needs_permission(std::string_view software) {
+  return software != kOwnBroker && (!is_kafka_release(software) || !kafka_folder(software).empty());
 }
 
 std::string_view kafka_version(std::string_view software) {

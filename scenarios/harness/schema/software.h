@@ -15,6 +15,10 @@ namespace faultline::scenarios {
 // Returns whether `software` is Apache Kafka: "kafka" or a release such as "kafka-4.1.0". If it is
 // neither that nor kOwnBroker, it is a shell command.
 bool is_kafka_release(std::string_view software);
+// Returns FOLDER for "kafka@FOLDER", and an empty string for other software.
+std::string_view kafka_folder(std::string_view software);
+// Returns whether the software is a command or a folder, which need --allow-commands.
+bool needs_permission(std::string_view software);
 // Returns "4.1.0" for "kafka-4.1.0", and an empty string for "kafka": any release.
 std::string_view kafka_version(std::string_view software);
 

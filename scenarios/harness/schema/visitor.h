@@ -39,6 +39,7 @@ struct Key {
   std::string_view shorthand{};
   // Of configs: prefixes of other accepted names, and why they have no effect.
   std::span<const Word> without_effect{};
+  std::string* folder = nullptr;  // of a word: it may be followed by @ and this folder
 };
 
 struct Bounds {

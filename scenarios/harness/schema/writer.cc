@@ -126,7 +126,9 @@ void Writer::word(const Key& key, int& value, std::span<const Word> words, bool 
   if (selector && mode_ == Mode::kDefault && stack_.size() == 1) value = selector_;
   if (selector) seen_selector_ = value;
   if (value < 0) return;
-  put(key, json_text(std::string(words[static_cast<size_t>(value)].name)));
+  const bool has_folder = key.folder != nullptr && !key.folder->empty();
+  put(key, json_text(std::string(words[static_cast<size_t>(value)].name) +
+                     (has_folder ? "@" + *key.folder : "")));
 }
 
 void Writer::words(const Key& key, std::vector<std::string>& value, std::span<const Word>) {

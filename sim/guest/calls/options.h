@@ -97,6 +97,9 @@ class GuestObserver {
   virtual bool ended(int exit_code) = 0;
 
   // These report effects on the outside, and do not change the run.
+  // The guest has closed a connection on which it has sent, or has seen its end. May be called
+  // several times.
+  virtual void disconnected(const Connection&, bool /*is_by_guest*/) {}
   virtual void will_send(const Connection&, std::string_view) {}
   virtual void on_effect(const FileEffect&, bool /*is_after*/) {}
   // Once this returns true, no thread runs any more and no call completes.

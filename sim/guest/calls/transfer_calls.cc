@@ -116,6 +116,9 @@ Task<int64_t> receive(Caller& caller, Parts parts, uint64_t flags) {
       if (wants_all) continue;
       co_return done;
     }
+    if (const auto* stream = dynamic_cast<const StreamFile*>(file);
+        size != -EAGAIN && stream != nullptr && stream->on_close)
+      stream->on_close(/*is_by_guest=*/false);
     const bool waits = may_wait(*file, flags) && !caller.system.clock.is_past(deadline);
     if (size != -EAGAIN || !waits) co_return done > 0 ? done : size;
     const bool goes_on = co_await caller.system.wait_for_change(&caller.thread, deadline);
@@ -132,6 +135,18 @@ bool halts_before(const Caller& caller, const File& file, std::string_view bytes
   return observer->is_halted();
 }
 
+void report_sent(const Caller& caller, File& file, std::string_view bytes) {
+  GuestObserver* const observer = caller.system.observer;
+  auto* const stream = dynamic_cast<StreamFile*>(&file);
+  if (observer == nullptr || stream == nullptr) return;
+  const Connection connection = connection_of(caller, *stream);
+  observer->sent(connection, bytes);
+  if (!stream->on_close)
+    stream->on_close = [observer, connection](bool is_by_guest) {
+      observer->disconnected(connection, is_by_guest);
+    };
+}
+
 Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
   const Instant deadline = caller.deadline(&SocketTimeouts::send);
   int64_t done = 0;
@@ -146,9 +161,7 @@ Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
     if (size > 0) {
       const std::string_view sent = std::string_view(bytes).substr(0, static_cast<size_t>(size));
       caller.digest = hash64(as_bytes(sent), caller.digest);
-      const auto* stream = dynamic_cast<const StreamFile*>(file);
-      if (stream != nullptr && caller.system.observer != nullptr)
-        caller.system.observer->sent(connection_of(caller, *stream), sent);
+      report_sent(caller, *file, sent);
       caller.system.changed();
       drop(parts, sent.size());
       done += size;

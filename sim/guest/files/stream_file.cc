@@ -88,6 +88,7 @@ void StreamFile::shutdown_write() {
 
 // Closes the socket. What was written is still sent.
 void StreamFile::close() {
+  if (on_close) on_close(!has_ended_ && state_ == State::kConnected);
   is_closed_ = true;
   shutdown_write();
 }

@@ -53,6 +53,7 @@ class StreamFile final : public File {
 
   SocketAddress local;
   SocketAddress peer;
+  std::function<void(bool is_by_guest)> on_close;  // may be empty
   uint64_t accepted = 0;  // counts the connections that the guest has accepted, from 1; else 0
 
  private:

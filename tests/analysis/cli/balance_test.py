@@ -44,6 +44,10 @@ def broken(result):
     return [finding["rule_id"] for each in result["report"]["properties"] for finding in each["findings"] if finding["kind"] == "violation"]
 
 
+ABORTS_ALL = {"id": "etl", "type": "processor", "topic": "logs", "to": "errors", "abort_every": 1,
+              "config": {"group.id": "etl", "auto.offset.reset": "earliest"}}
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -78,9 +82,7 @@ class Sums(Case):
         self.assertIn("PROMISES kept", run("expelled-member-commits.yaml", "clients.job.config.max.poll.records=20", "clients.job.record_time=1ms")["text"])
 
     def test_a_processor_that_aborts_everything_is_stuck(self):
-        etl = {"id": "etl", "type": "processor", "topic": "logs", "to": "errors", "abort_every": 1,
-               "config": {"group.id": "etl", "auto.offset.reset": "earliest"}}
-        result = self.counted("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(etl)}")
+        result = self.counted("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(ABORTS_ALL)}")
         self.assertEqual(result["account"]["web"]["acked"], result["harm"]["never_processed"])
         self.assertIn("until the end; stuck at logs-0@0", result["text"])
 
@@ -130,6 +132,16 @@ class Sums(Case):
     def test_healthy_scaled_runs_have_no_harm(self):
         self.assertIn("kept in 16 runs", faultline("check", "healthy-run-unread.yaml", "--seeds", "1..16").stdout)
 
+    def test_a_late_heartbeat_of_a_dead_leader_delays_the_failover_without_an_alarm(self):
+        file = self.folder / "late.json"
+        file.write_text(json.dumps({
+            "version": 1, "seed": 166, "rules": "kafka-4.4", "schedule": "fifo", "until": {"time": "37s", "settle": "5s"},
+            "cluster": {"brokers": 2, "controllers": 1}, "topics": {"orders": {}},
+            "clients": [{"id": "reader", "type": "consumer", "topic": "orders", "stop": "1s", "config": {"group.id": "readers"}}],
+            "faults": {"timeline": [{"kind": "partition", "at": "1s", "role": "controller", "for": "15s"},
+                                    {"kind": "kill", "at": "19s", "role": "coordinator of readers", "restart_after": "15s"}]}}))
+        self.assertFalse(broken(run(file)))
+
     def test_branch_exits_as_check_does(self):
         self.assertEqual([2, 2], [faultline("check", "branch-untested.json", "--seeds", "1..3").returncode,
                                   faultline("branch", "branch-untested.json", "--at", "1s", "--seeds", 3).returncode])
@@ -166,6 +178,7 @@ HARMED = {
     "unsent": ("producer-falls-behind.json", "until.time=10s", "until.settle=10s"),
     "finished_again": ("committed-but-not-processed.json", "until.time=30s", "clients.bill.config.application.commit=after"),
     "out_of_order": ("retries.yaml",),
+    "unrecovered": ("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(ABORTS_ALL)}"),
 }
 
 
@@ -186,7 +199,7 @@ class Table(Case):
         headline = f"{label} +{count:,} "
         self.assertRegex(result["text"], headline)
         self.assertNotIn("PROMISES kept", result["text"])
-        self.assertEqual([1, 0], [sum(rule.endswith("-within-limit") for rule in broken(run(file, f"expect.{limit}={most}")))
+        self.assertEqual([1, 0], [sum(rule.endswith(("-within-limit", "clients-recover")) for rule in broken(run(file, f"expect.{limit}={most}")))
                                   for most in (count - 1, count)])
         checked = faultline("check", file, *seeds, "--junit", self.folder / "a.xml")
         self.assertRegex(checked.stdout, headline)

@@ -34,7 +34,7 @@ def canonical(text, *options):
 class FirstHour(unittest.TestCase):
     def test_each_template_keeps_its_limit_and_is_the_same_in_both_formats(self):
         names = re.findall(r"(?m)^(\S+) .*\?$", faultline("init", "--list").stdout)
-        self.assertEqual(len(names), 16)
+        self.assertEqual(len(names), 17)
         for name in names:
             with self.subTest(name):
                 faultline("init", "my.yaml", "--template", name, "--force")

@@ -32,7 +32,7 @@ TEST(Figures, go_through_a_result_file_and_come_out_as_lines) {
       lines_of({{"c1", check::ClientType::kConsumer}, {"p1", check::ClientType::kProducer}},
                {{4, &read->account}});
   // There are no latencies, because none were measured.
-  ASSERT_EQ(lines.size(), 15u + 17u);
+  ASSERT_EQ(lines.size(), 16u + 18u);
   EXPECT_EQ(lines[3].measure->name, "greatest lag");
   EXPECT_EQ(lines[3].values, (Values{{4, 7}}));
   EXPECT_EQ(lines[15 + 2].measure->name, "refused");

@@ -104,7 +104,10 @@ class FetchesDetective : public Detective {
       return fmt::format("tells {} that the log start offset of {} is {}, although it is {}",
                          client(), id.to_string(), answer.log_start_offset, log.start);
     if (answer.error_code != Error::kNone || answer.snapshot_id.end_offset >= 0) return {};
-    if (is_of_follower(request) && !log.leads())
+    // A single controller leads without an election, and reports none.
+    const bool is_unelected =
+        id.topic == kMetadataTopic && (log.partition == nullptr || log.partition->terms.empty());
+    if (is_of_follower(request) && !log.leads() && !is_unelected)
       return fmt::format("lets {} copy {}, although it does not lead it", client(), id.to_string());
     if (!log.leads() || answer.preferred_read_replica >= 0) return {};
     if (asked.current_leader_epoch >= 0 && asked.current_leader_epoch != log.led_epoch())

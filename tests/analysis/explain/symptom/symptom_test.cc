@@ -178,8 +178,9 @@ TEST(Symptoms, shrinking_keeps_half_of_what_was_felt) {
   EXPECT_NEAR(static_cast<double>(before.span.ns) / 1e9, 60, 6);
   int runs = 0;
   shrink::ShrinkOptions options;
-  options.shows = at_least_half(symptom, before);
-  options.symptom = to_string(symptom);
+  options.failures = [&](const Scenario& each, const scenarios::RunResult& run) {
+    return failures_of(symptom, each, run);
+  };
   options.keep_going = [&] { return ++runs <= 150; };
   const Result<shrink::Shrunk> small = shrink::shrink(scenario, 1, options);
   ASSERT_TRUE(small) << small.error().detail;

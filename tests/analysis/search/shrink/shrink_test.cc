@@ -54,7 +54,7 @@ TEST(Shrink, the_smallest_scenario_fails_alike_and_every_step_of_it_is_necessary
   EXPECT_TRUE(shrunk.is_minimal);
   EXPECT_EQ(shrunk.faults_before, 6u);
   const Scenario again = parsed_to_shrink(to_text(shrunk.scenario));
-  EXPECT_TRUE(has_signature(again, shrunk.signature)) << to_text(shrunk.scenario);
+  EXPECT_TRUE(has_signature(again, shrunk.failure.effect)) << to_text(shrunk.scenario);
   EXPECT_LE(again.faults.timeline.size(), 2u) << to_text(shrunk.scenario);
   for (size_t i = 0; i < again.faults.timeline.size(); ++i) {
     Scenario without = again;
@@ -72,7 +72,7 @@ TEST(Shrink, nothing_else_can_go_either) {
     for (const Scenario& candidate : make(shrunk.scenario)) {
       const auto legal = scenarios::parse_scenario(scenarios::to_json(candidate), "candidate");
       if (legal.ok())
-        EXPECT_FALSE(has_signature(legal.scenario, shrunk.signature)) << to_text(candidate);
+        EXPECT_FALSE(has_signature(legal.scenario, shrunk.failure.effect)) << to_text(candidate);
     }
   }
 }
@@ -108,7 +108,7 @@ TEST(Shrink, drawn_faults_keep_their_character_when_others_go) {
   const Shrunk shrunk = shrunk_of(drawn, seed);
   EXPECT_EQ(shrunk.faults_before, 11u);
   EXPECT_EQ(shrunk.scenario.faults.timeline.size(), 1u) << to_text(shrunk.scenario);
-  EXPECT_TRUE(has_signature(parsed_to_shrink(to_text(shrunk.scenario)), shrunk.signature));
+  EXPECT_TRUE(has_signature(parsed_to_shrink(to_text(shrunk.scenario)), shrunk.failure.effect));
 }
 
 TEST(Shrink, a_run_that_held_is_nothing_to_shrink) {
@@ -134,11 +134,11 @@ TEST(Shrink, no_step_breaks_another_promise) {
     return scenarios::run_scenario(scenario, {.seed = scenario.seed}).report;
   };
   ShrinkOptions options;
-  options.symptom = "a record is there twice, after as much work";
-  options.shows = [sends = report_of(doubled).sends](const Scenario& scenario,
-                                                     const scenarios::RunResult& run) {
-    return scenario.faults.timeline.size() == 4 && run.report.sends == sends &&
-           run.report.account.front().doubled > 0;
+  options.failures = [sends = report_of(doubled).sends](const Scenario& scenario,
+                                                        const scenarios::RunResult& run) {
+    const bool has_it = scenario.faults.timeline.size() == 4 && run.report.sends == sends &&
+                        run.report.account.front().doubled > 0;
+    return check::Failures(has_it ? 1 : 0, {"a record is there twice, after as much work"});
   };
   const Result<Shrunk> shrunk = shrink(doubled, 1, options);
   ASSERT_TRUE(shrunk) << shrunk.error().to_string();
@@ -180,7 +180,7 @@ TEST(Shrink, the_smaller_scenario_does_not_fail_for_lack_of_time) {
   EXPECT_EQ(shrunk.scenario.faults.timeline.size(), 1u) << to_text(shrunk.scenario);
   Scenario patient = shrunk.scenario;
   patient.settle = patient.settle + kMoreTime;
-  EXPECT_TRUE(has_signature(patient, shrunk.signature)) << to_text(patient);
+  EXPECT_TRUE(has_signature(patient, shrunk.failure.effect)) << to_text(patient);
 }
 
 TEST(Shrink, a_run_that_only_lacks_time_is_marked) {
@@ -195,7 +195,7 @@ TEST(Shrink, when_the_time_is_up_it_gives_what_it_has) {
   ASSERT_TRUE(shrunk) << shrunk.error().to_string();
   EXPECT_FALSE(shrunk->is_minimal);
   EXPECT_LE(shrunk->runs, 4u);
-  EXPECT_TRUE(has_signature(parsed_to_shrink(to_text(shrunk->scenario)), shrunk->signature));
+  EXPECT_TRUE(has_signature(parsed_to_shrink(to_text(shrunk->scenario)), shrunk->failure.effect));
 }
 
 }  // namespace
