@@ -175,9 +175,9 @@ std::expected<Job, Exit> prepare(const CheckOptions& options, const Console& con
     return std::unexpected(refuse_check(console, "an open seed range needs --time or --stop-on"));
   auto symptom = read_symptom(job->results.symptom, job->scenario, console);
   if (!symptom) return std::unexpected(symptom.error());
-  job->symptom = std::move(*symptom);
+  job->symptom = *symptom;
   // The limit makes a run that cannot show this symptom count as not tested.
-  if (job->symptom && job->symptom->kind == &check::kind_of(&check::Harm::unrecovered))
+  if (symptom->value_or(symptom::Symptom{}).kind == &check::kind_of(&check::Harm::unrecovered))
     job->scenario.expect.harm_max[&check::Harm::unrecovered] = 0;
   if (const Exit exit = set_limits(options, *job, console); exit != Exit::kHeld)
     return std::unexpected(exit);

@@ -15,6 +15,7 @@
 #include "broker/base/assert.h"
 #include "model/check/exemptions.h"
 #include "model/check/properties.h"
+#include "model/harm/harm.h"
 #include "model/stalls/stall.h"
 #include "scenarios/harness/schema/suggest.h"
 

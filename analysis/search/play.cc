@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs and judges one seed of a campaign, and keeps what matters.
 #include <chrono>
+#include <tuple>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -247,7 +248,7 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
     if (outcome.diverged) outcome.signature = "two runs of one seed differ";
   }
   if (outcome.is_failure() && !options.runs_dir.empty())
-    (void)save_run(scenario, result, options.runs_dir, options);  // see record_failure()
+    std::ignore = save_run(scenario, result, options.runs_dir, options);  // see record_failure()
   if (options.records) played.run = record_run(scenario, result, options);
   const auto spent = std::chrono::steady_clock::now() - begin;
   outcome.wall_us = std::chrono::duration_cast<std::chrono::microseconds>(spent).count();

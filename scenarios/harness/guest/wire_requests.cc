@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "broker/wire/error_codes.h"
 #include "broker/wire/record_batch.h"
 #include "broker/wire/registry.h"
 
