@@ -178,7 +178,7 @@ HARMED = {
     "unsent": ("producer-falls-behind.json", "until.time=10s", "until.settle=10s"),
     "finished_again": ("committed-but-not-processed.json", "until.time=30s", "clients.bill.config.application.commit=after"),
     "out_of_order": ("retries.yaml",),
-    "unrecovered": ("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(ABORTS_ALL)}"),
+    "unrecovered": ("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(ABORTS_ALL)}", "until.settle=40s"),
 }
 
 
