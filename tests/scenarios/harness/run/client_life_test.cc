@@ -9,6 +9,7 @@
 #include "broker/history/commits.h"
 #include "broker/history/machines.h"
 #include "broker/history/records.h"
+#include "broker/history/work.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"
