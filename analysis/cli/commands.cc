@@ -501,6 +501,10 @@ void add_review(CLI::App& app, ReviewOptions& options) {
                    "place of its id")
       ->expected(1)
       ->take_all();
+  verb->add_option("--send", options.send,
+                   "A command that sends the input {{id}} to --app; exit code 0 means accepted");
+  verb->add_option("--results", options.results,
+                   "A command that lists the results of --app; each line with an id is one");
   verb->add_option("--topic", options.topics,
                    "Create this topic for --app, which does not ask for it by name")
       ->expected(1)
@@ -535,7 +539,7 @@ Your own service (see docs/services.md):
   --app NAME=COMMAND          a further program at this host name, such as a database
 
 Exit codes: 0 no weakness, 1 a weakness, 2 a cluster cannot be read or simulated, or the service
-does not work even if nothing fails.)");
+does not work even if nothing fails, or its results were not measured.)");
 }
 
 void add_stream(CLI::App& app, StreamOptions& options) {

@@ -200,6 +200,7 @@ std::string service_text(const review::ServiceReview& review, const Console& con
 void mask_output(const Passwords& passwords, review::ServiceReview& review) {
   const auto mask = [&](std::string& text) { text = passwords.masked(text); };
   std::ranges::for_each(review.errors, mask);
+  mask(review.healthy.needs);
   for (review::ServiceRow& row : review.rows) {
     mask(row.outcome.crash);
     for (review::CheckEnd& check : row.outcome.checks) mask(check.output);
@@ -210,14 +211,19 @@ void mask_output(const Passwords& passwords, review::ServiceReview& review) {
 bool add_service(review::Service service, const ReviewOptions& options, const Console& console,
                  review::Reviews& reviews) {
   WaitingLine line(console);
+  line.log();
+  const auto on_runs = [&](size_t done, size_t total) {
+    line.show([&](int64_t ms) {
+      return total == 0 ? fmt::format("run {} without faults, after {}", done + 1, span_text(ms))
+                        : fmt::format("{} of {} runs simulated in {}", done, total, span_text(ms));
+    });
+  };
+  const auto on_warning = [&](const std::string& text) {
+    line.clear();
+    console.complain("faultline: warning: " + text + "\n");
+  };
   review::ServiceReview& review = reviews.service =
-      review_service(std::move(service), jobs_or_all(options.jobs), [&](size_t done, size_t total) {
-        line.show([&](int64_t ms) {
-          return total == 0
-                     ? fmt::format("run {} without faults, after {}", done + 1, span_text(ms))
-                     : fmt::format("{} of {} runs simulated in {}", done, total, span_text(ms));
-        });
-      });
+      review_service(std::move(service), jobs_or_all(options.jobs), {on_runs, on_warning});
   line.clear();
   if (console.passwords != nullptr) mask_output(*console.passwords, review);
   std::error_code ignored;  // saving fails with a message
@@ -274,9 +280,12 @@ std::string review_text(const review::Review& review, const ReviewOptions& optio
 
 void print_reviews(const review::Reviews& reviews, const ReviewOptions& options,
                    const Console& console) {
-  for (const std::string& error : reviews.errors)
-    console.complain(
-        fmt::format("{} {}\n", console.styled_err(Style::kRed, "UNREADABLE"), one_line(error)));
+  for (const std::string& error : reviews.errors) {
+    const bool is_of_service = std::ranges::count(reviews.service.errors, error) > 0;
+    console.complain(fmt::format(
+        "{} {}\n", console.styled_err(Style::kRed, is_of_service ? "UNKNOWN" : "UNREADABLE"),
+        one_line(error)));
+  }
   if (options.json) return console.print(json_of(reviews));
   for (const review::Review& review : reviews.clusters)
     console.print((&review == reviews.clusters.data() ? "" : "\n\n") +

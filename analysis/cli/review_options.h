@@ -27,6 +27,8 @@ struct ReviewOptions {
   // These describe the service of --app.
   std::vector<std::string> inputs;  // [TOPIC=]FILE
   std::vector<std::string> topics;
+  std::string send;
+  std::string results;
   std::string check;
   bool is_exactly_once = false;
   size_t jobs = 0;

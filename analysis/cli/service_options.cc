@@ -12,6 +12,7 @@
 #include "analysis/cli/layout_input.h"
 #include "broker/base/utf8.h"
 #include "scenarios/harness/schema/encoding.h"
+#include "scenarios/harness/schema/samples.h"
 #include "scenarios/harness/schema/units.h"
 
 namespace faultline::cli {
@@ -42,6 +43,13 @@ std::string add_programs(const ReviewOptions& options, const ApplicationRights& 
       return fmt::format(
           "two programs are named {}; name further ones, as in --app 'db=./postgres.sh'",
           program.name);
+  if (!options.results.empty() &&
+      std::ranges::count(programs, review::kListClient, &review::Program::name) > 0)
+    return "--results needs the name results for itself; give that --app another one";
+  if (!options.send.empty() && !options.send.contains(scenarios::kIdPlace))
+    return "--send has no {{id}}; the command runs once for each input, with its id in that place";
+  if (!options.send.empty() && !options.inputs.empty())
+    return "--send cannot be combined with --input: inputs come from a command or from samples";
   for (const std::string& exit : rights.exits) {
     const auto [name, code] = split_name(exit);
     const auto program = std::ranges::find(programs, name, &review::Program::name);
@@ -79,12 +87,10 @@ Result<std::vector<std::string>> samples_in(const std::string& path) {
       if (utf8_length(rest) == 0 || rest.front() == '\0')
         return fail(ErrorCode::kCorrupt,
                     fmt::format("line {} is not text in UTF-8 or UTF-16", number));
-    if (!line.contains(scenarios::kIdPlace))
-      return fail(
-          ErrorCode::kCorrupt,
-          fmt::format(
-              "line {} has no {}; each line is one record, with this in the place of its id",
-              number, scenarios::kIdPlace));
+    if (const auto record = scenarios::sample_record(line, scenarios::kFirstSampleId); !record)
+      return fail(ErrorCode::kCorrupt,
+                  fmt::format("line {} {}; each line is one record, with {} in the place of its id",
+                              number, record.error(), scenarios::kIdPlace));
     samples.emplace_back(line);
   }
   if (samples.empty()) return fail(ErrorCode::kCorrupt, "it has no record");
@@ -96,14 +102,17 @@ Result<std::vector<std::string>> samples_in(const std::string& path) {
 std::expected<review::Service, Exit> service_of(const ReviewOptions& options,
                                                 const Console& console) {
   const ApplicationRights& rights = console.applications;
-  review::Service service{.topics = {options.topics.begin(), options.topics.end()},
+  review::Service service{.send = options.send,
+                          .results = options.results,
+                          .topics = {options.topics.begin(), options.topics.end()},
                           .forbids_repeats = options.is_exactly_once};
   if (rights.apps.empty()) {
-    if (options.inputs.empty() && options.topics.empty() && options.check.empty() &&
-        !options.is_exactly_once)
+    if (options.inputs.empty() && options.topics.empty() &&
+        (options.check + options.send + options.results).empty() && !options.is_exactly_once)
       return service;
-    return refuse(console, Exit::kBadUsage,
-                  "--input, --topic, --check and --exactly-once need --app COMMAND");
+    return refuse(
+        console, Exit::kBadUsage,
+        "--input, --send, --results, --topic, --check and --exactly-once need --app COMMAND");
   }
   if (!options.sarif.empty() || !options.page.empty() || !rights.brokers.empty() ||
       !rights.clients.empty())
@@ -139,7 +148,11 @@ std::expected<review::Service, Exit> service_of(const ReviewOptions& options,
   Console permitted = console;
   permitted.applications.allow_commands = true;
   scenarios::Scenario probe;
-  for (const auto& programs : {std::vector{service.main}, service.others, service.checks})
+  std::vector<review::Program> programs_of_service{service.main};
+  for (const auto& [name, command] :
+       {std::pair(review::kEarlyClient, service.send), {review::kListClient, service.results}})
+    if (!command.empty()) programs_of_service.push_back({std::string(name), command});
+  for (const auto& programs : {programs_of_service, service.others, service.checks})
     for (const review::Program& each : programs)
       probe.clients.push_back(
           {.id = each.name, .type = scenarios::ClientType::kApplication, .command = each.command});

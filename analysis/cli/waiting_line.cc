@@ -8,11 +8,13 @@
 namespace faultline::cli {
 
 void WaitingLine::show(const Text& text) {
-  if (!console_.progress) return;
+  constexpr int64_t kLogEveryMs = 10'000;
+  if (!console_.progress && !logs_) return;
   const auto elapsed = Clock::now() - begin_;
   const int64_t ms = std::chrono::duration_cast<std::chrono::milliseconds>(elapsed).count();
-  if (ms < quiet_ms_ || ms - shown_ms_ < kEveryMs) return;
+  if (ms < quiet_ms_ || ms - shown_ms_ < (console_.progress ? kEveryMs : kLogEveryMs)) return;
   shown_ms_ = ms;
+  if (!console_.progress) return console_.complain("faultline: " + text(ms) + "\n");
   is_there_ = true;
   console_.rewrite_line(cut(text(ms), console_.columns));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A progress line for long work: how much is done, how long the rest takes, and what was found. It
-// appears after two seconds and is rewritten in place. Without a terminal there is none.
+// appears after two seconds and is rewritten in place. Without a terminal there is none, unless it
+// is asked to log.
 #pragma once
 
 #include <chrono>
@@ -23,6 +24,8 @@ class WaitingLine {
   WaitingLine(const WaitingLine&) = delete;
   WaitingLine& operator=(const WaitingLine&) = delete;
 
+  // Without a terminal, it then prints a whole line every ten seconds.
+  void log() { logs_ = true; }
   // Call it as often as you like: `text` is called only when the line is redrawn.
   void show(const Text& text);
   void clear();  // call it before anything else is printed
@@ -36,6 +39,7 @@ class WaitingLine {
   int64_t quiet_ms_;
   int64_t shown_ms_ = -kEveryMs;
   bool is_there_ = false;
+  bool logs_ = false;
 };
 
 std::string bar(uint64_t percent);  // "[#####...............] 25%"

@@ -87,6 +87,7 @@ Json row_json(const ServiceRow& row) {
                {"where", or_null(row.where)},
                {"runs", row.runs},
                {"inputs", outcome.inputs},
+               {"refused", outcome.refused},
                {"dropped", measured(outcome.dropped)},
                {"repeated", measured(outcome.repeated)},
                {"waiting", outcome.waiting},
@@ -107,6 +108,13 @@ Json row_json(const ServiceRow& row) {
   return json;
 }
 
+Json story_json(const Story& story) {
+  Json steps = Json::array();
+  for (const StoryStep& step : story.steps)
+    steps.push_back({{"time_ms", step.time_ns / 1'000'000}, {"text", step.text}});
+  return {{"input", or_null(story.input)}, {"steps", std::move(steps)}};
+}
+
 void add_service(const ServiceReview& review, Json& json) {
   const Sighting& seen = review.healthy;
   json["service"] = {{"name", review.service.main.name},
@@ -116,7 +124,8 @@ void add_service(const ServiceReview& review, Json& json) {
                      {"session_ms", seen.session_ms > 0 ? Json(seen.session_ms) : Json()},
                      {"transactions", seen.has_transactions},
                      {"libraries", seen.libraries},
-                     {"not_measured", or_null(review.unmeasured)}};
+                     {"not_measured", or_null(review.unmeasured)},
+                     {"warning", seen.needs.empty() ? Json() : Json(seen.needs.substr(2))}};
   for (const ServiceRow& row : review.rows) {
     json["failures"].push_back(row_json(row));
     if (row.is_weak)
@@ -125,8 +134,9 @@ void add_service(const ServiceReview& review, Json& json) {
                                   {"text", title_of(review, row)},
                                   {"topics", row.outcome.topics},
                                   {"failure", row.id},
+                                  {"story", story_json(row.outcome.story)},
                                   {"accepted", row.is_accepted}});
-    else if (&row != review.rows.data())
+    else if (&row != review.rows.data() && review.has_verdict)
       json["survives"].push_back(row.id);
   }
   for (const std::string& note : assumptions_of(review)) json["assumed"].push_back(note);

@@ -8,7 +8,7 @@ slow_labels="$other_labels|repetitions"
 
 install_for_tests() {
   install
-  install_if_possible kcat redis-tools
+  install_if_possible kcat redis-tools curl sqlite3
   # Debian's redis-server is this link, and a service.
   mkdir -p build/tools && ln -sfn /usr/bin/redis-check-rdb build/tools/redis-server
   unpack_program prometheus /usr/bin/promtool
@@ -126,7 +126,7 @@ run_docs() {
   needs faultline faultline-broker
   if [[ " $* " != *" --check "* ]]; then
     install_clients
-    install_rsyslog
+    install_if_possible curl sqlite3
     [[ -d build/clients/connect ]] || ./dev kafka
   fi
   python3 -B tests/golden/manual.py build/dev/bin/faultline "$@"

@@ -101,9 +101,9 @@ std::string intakes_json(const ClientAccount& client) {
     append_json_string(json += json.empty() ? R"({"group":)" : R"(,{"group":)", intake.group);
     append_json_string(json += R"(,"topic":)", intake.topic);
     json += fmt::format(
-        R"(,"inputs":{},"done":{},"repeated":{},"dropped":{},"waiting":{},"longest_delay_ms":{},"results":{{{}}}}})",
-        intake.inputs, measured(intake.done), measured(intake.repeated), measured(intake.dropped),
-        intake.waiting, intake.delay_max_ns / 1'000'000, results);
+        R"(,"inputs":{},"refused":{},"done":{},"repeated":{},"dropped":{},"waiting":{},"longest_delay_ms":{},"results":{{{}}}}})",
+        intake.inputs, intake.refused, measured(intake.done), measured(intake.repeated),
+        measured(intake.dropped), intake.waiting, intake.delay_max_ns / 1'000'000, results);
   }
   return R"("inputs":[)" + json + "],";
 }
@@ -144,8 +144,8 @@ void ClientAccount::multiply(uint64_t scale) {
   lag_max *= scale;
   balance.multiply(scale);
   for (Intake& intake : intakes) {
-    for (const auto count : {&Intake::inputs, &Intake::done, &Intake::dropped, &Intake::waiting,
-                             &Intake::repeated, &Intake::copied})
+    for (const auto count : {&Intake::inputs, &Intake::refused, &Intake::done, &Intake::dropped,
+                             &Intake::waiting, &Intake::repeated, &Intake::copied})
       intake.*count *= scale;
     for (auto& [topic, output] : intake.outputs)
       output = {output.done * scale, output.repeated * scale};
@@ -153,7 +153,12 @@ void ClientAccount::multiply(uint64_t scale) {
 }
 
 bool ClientAccount::is_even() const {
-  return sent == acked + refused_count() + in_doubt && balance.is_even();
+  const auto has_even_inputs = [](const Intake& each) {
+    return !each.is_followed() ||
+           each.inputs == each.refused + each.done + each.dropped + each.waiting;
+  };
+  return sent == acked + refused_count() + in_doubt && balance.is_even() &&
+         std::ranges::all_of(intakes, has_even_inputs);
 }
 
 uint64_t ClientAccount::refused_count() const {

@@ -122,7 +122,7 @@ struct ClientAccount {
   void add(const ClientAccount& other);
   // Turns the counts of a scale model into estimates of the real ones.
   void multiply(uint64_t scale);
-  bool is_even() const;  // returns whether the sums of its writes and of its reads hold
+  bool is_even() const;  // returns whether the sums of its writes, reads and inputs hold
   uint64_t refused_count() const;
   uint64_t sum_of(uint64_t Intake::* count) const;
   Harm harm() const;

@@ -30,8 +30,10 @@ struct ClientSetup {
   bool is_program = false;  // its events are derived from its traffic
   bool is_processor = false;
   Finish finish = is_program ? Finish::kCommit : Finish::kFetch;
-  bool has_stop = false;              // otherwise only a fault or an error ends it
-  bool is_service = false;            // a program that must finish all its inputs
+  bool has_stop = false;     // otherwise only a fault or an error ends it
+  bool is_service = false;   // a program that must finish all its inputs
+  bool ends_ledger = false;  // it offers inputs or lists results, so its records are no results
+  bool lists_results = false;
   std::string library{};              // that a shipped driver uses; otherwise empty
   std::string writes{};               // the first topic of a producer
   std::vector<std::string> topics{};  // those of which it, or its group, reads all partitions

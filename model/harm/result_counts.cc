@@ -30,12 +30,23 @@ class Results::Count {
       if (place != source_.places.end() || !source_.group.empty())
         add_inputs(place == source_.places.end() ? unread : place->second, wanted[log->number]);
     }
-    find_due_topics();
-    for (auto& [id, tally] : tallies_) {
-      judge(tally);
-      if (keeps_each && tally.input.copies > 0) intake_.each.push_back(std::move(tally.input));
+    return judge_all(keeps_each);
+  }
+
+  // `carried`: what has become of the offered ids in the topics that programs read.
+  Intake run(const std::map<uint64_t, FollowedInput>& carried) {
+    for (const auto& [id, offer] : source_.inputs) {
+      add_results(id, offer);
+      FollowedInput& input = tallies_[id].input;
+      input.digest = id;
+      input.copies = 1;
+      input.is_refused = !offer.is_accepted;
+      input.acked_ns = offer.offered_ns;
+      if (!carried.contains(id)) continue;
+      input.open = std::min(1U, carried.at(id).open);
+      input.finished_ns = carried.at(id).finished_ns;
     }
-    return std::move(intake_);
+    return judge_all(/*keeps_each=*/true);
   }
 
  private:
@@ -46,12 +57,28 @@ class Results::Count {
     bool has_equal_results = false;  // outside transactions
   };
 
+  Intake judge_all(bool keeps_each) {
+    find_due_topics();
+    for (auto& [id, tally] : tallies_) {
+      tally.input.id = id;
+      judge(tally);
+      if (keeps_each && tally.input.copies > 0) intake_.each.push_back(std::move(tally.input));
+    }
+    return std::move(intake_);
+  }
+
+  // If the results are listed, a topic that a program reads is only a step on the way there.
   void add_results(uint64_t id, const Input& input) {
     Tally& tally = tallies_[id];
     tally.reads = input.reads;
+    if (input.listed > 0) {
+      intake_.outputs.try_emplace(std::string(kListed));
+      tally.input.results[std::string(kListed)] = input.listed;
+    }
     const SentRecord* previous = nullptr;
     for (const auto& [log, index] : input.results) {
       const SentRecord& record = log->records[index];
+      if (results_.is_listed_ && results_.is_read(log->name.topic)) continue;
       intake_.outputs.try_emplace(log->name.topic);
       const uint32_t count = records_.effects_of(record);
       if (count == 0) continue;
@@ -65,7 +92,8 @@ class Results::Count {
   }
 
   // A reader has passed what it has committed. Without commits, it has passed what comes before an
-  // input with a result, or else what it has read.
+  // input with a result, or else what it has read. It has also passed what its position jumped
+  // over.
   void add_inputs(const Place& place, const WantedRecords& wanted) {
     const Receipts::Progress* const progress = place.progress;
     const bool has_commits = std::ranges::any_of(
@@ -75,16 +103,21 @@ class Results::Count {
       passed = has_commits ? progress->committed : progress->end;
     for (const WantedRecord& record : std::views::reverse(wanted)) {
       if (place.begin != INT64_MAX && record.offset < place.begin) break;
-      Tally& tally = tallies_[results_.id_in(source_, record.digest)];
-      FollowedInput& input = tally.input;
-      if (!has_commits && !input.results.empty()) passed = std::max(passed, record.offset + 1);
+      const bool is_read = source_.has_ids && place.digests.at(record.offset) == record.digest;
+      const uint64_t id = is_read ? place.ids.at(record.offset) : 0;
+      FollowedInput& input = tallies_[id != 0 ? id : results_.id_in(source_, record.digest)].input;
+      const Receipts::Receipt receipt =
+          progress == nullptr ? Receipts::Receipt{} : progress->at(record.offset, record.digest);
+      const bool is_skipped =
+          progress != nullptr && receipt.times == 0 && record.offset < progress->resumed;
+      if (is_skipped || (!has_commits && !input.results.empty()))
+        passed = std::max(passed, record.offset + 1);
       ++input.copies;
       input.open += record.offset < passed ? 0 : 1;
       input.digest = record.digest;
       input.acked_ns = record.acked_ns;
-      if (source_.is_followed || progress == nullptr) continue;
-      const Receipts::Receipt receipt = progress->at(record.offset, record.digest);
-      if (progress->reader->finishes_of(receipt) > 0) tally.done_ns = receipt.time_ns;
+      if (progress != nullptr && progress->reader->finishes_of(receipt) > 0)
+        input.finished_ns = receipt.time_ns;
     }
   }
 
@@ -104,7 +137,16 @@ class Results::Count {
 
   void judge(Tally& tally) {
     FollowedInput& input = tally.input;
+    if (input.is_refused) {
+      ++intake_.inputs;
+      ++intake_.refused;
+      return;
+    }
     const uint32_t results = input.result_count();
+    // A list does not show when a result was stored.
+    if (tally.done_ns == INT64_MAX && input.finished_ns >= 0 &&
+        (results > 0 || !source_.is_followed))
+      tally.done_ns = input.finished_ns;
     if (input.copies == 0 && results > 0) input.copies = 1;  // it has left the log since
     uint32_t done = std::min(input.copies, results);
     for (const std::string& topic : due_topics_)
@@ -145,21 +187,47 @@ std::vector<FollowedInput> Results::own_records(const Worker& worker, const Reco
     const auto& [log, index] = sent;
     const SentRecord& record = log->records[index];
     const auto [place, is_new] = places.try_emplace(id, all.size());
-    if (is_new) all.push_back({.digest = id, .copies = 1, .acked_ns = record.sent_ns});
+    if (is_new) all.push_back({.id = id, .digest = id, .copies = 1, .acked_ns = record.sent_ns});
     if (const uint32_t count = records.effects_of(record); count > 0)
       all[place->second].results[log->name.topic] += count;
   }
   return all;
 }
 
+bool Results::is_read(const std::string& topic) const {
+  return std::ranges::any_of(sources_,
+                             [&](const auto& each) { return each.second.topic == topic; });
+}
+
+bool Results::has_ledger() const {
+  return std::ranges::any_of(parties_.clients(),
+                             [](const auto& each) { return each.second.ends_ledger; });
+}
+
+Intake Results::count_offers(const RecordCounts& records,
+                             const std::vector<WantedRecords>& wanted) const {
+  std::map<uint64_t, FollowedInput> carried;
+  for (const auto& [key, source] : sources_) {
+    const Intake intake = Count(*this, source, records).run(wanted, /*keeps_each=*/true);
+    for (const FollowedInput& input : intake.each) {
+      FollowedInput& sum = carried[input.id];
+      sum.open += input.open;
+      sum.finished_ns = std::max(sum.finished_ns, input.finished_ns);
+    }
+  }
+  return Count(*this, offers_, records).run(carried);
+}
+
 std::map<int32_t, ResultCounts> Results::count(const RecordCounts& records,
                                                const std::vector<WantedRecords>& wanted) const {
   std::map<int32_t, ResultCounts> counts;
+  const bool has_offers = !offers_.nodes.empty();
+  if (has_offers) counts[offers_.nodes.front()].intakes.push_back(count_offers(records, wanted));
   for (const auto& [key, source] : sources_) {
     const int32_t node = std::ranges::min(source.nodes);
     const Worker& worker = workers_.at(node);
-    // A program may read its own records back, as its state.
-    if (!source.is_followed && worker.written.contains(source.topic)) continue;
+    // A program may read its own records back, as its state. Offered inputs are counted once.
+    if (!source.is_followed && (has_offers || worker.written.contains(source.topic))) continue;
     if (!source.places.empty() && source.places.begin()->second.progress->log->is_bookkeeping())
       continue;
     counts[node].intakes.push_back(
@@ -181,24 +249,28 @@ bool Results::is_catching_up(int64_t now_ns) {
   for (const auto& [key, source] : sources_)
     for (const int32_t node : source.nodes) {
       const Worker& worker = workers_.at(node);
-      const bool is_service = worker.setup->is_service && !worker.written.contains(source.topic);
+      const bool is_service =
+          has_ledger() || (worker.setup->is_service && !worker.written.contains(source.topic));
       if (!worker.setup->is_program || !worker.is_running || (!source.is_followed && !is_service))
         continue;
       awaited.emplace_back(&source, is_service);
       break;
     }
+  if (offers_.is_followed) awaited.emplace_back(&offers_, false);
   if (awaited.empty()) return false;
   const RecordCounts records = records_.count(now_ns);
   const std::vector<WantedRecords> wanted = records_.wanted(records.fates);
   uint64_t left = 0;
   int64_t patience_ns = 0;
   for (const auto& [source, is_service] : awaited) {
-    const Intake intake = Count(*this, *source, records).run(wanted, /*keeps_each=*/true);
+    const Intake intake = source == &offers_
+                              ? count_offers(records, wanted)
+                              : Count(*this, *source, records).run(wanted, /*keeps_each=*/true);
     for (const FollowedInput& input : intake.each) {
       // The result of a committed input may still wait inside a library.
       const bool is_complete =
           input.result_count() >= input.copies && input.results.size() == intake.outputs.size();
-      if (input.acked_ns > first_asked_ns_ || is_complete ||
+      if (input.acked_ns > first_asked_ns_ || is_complete || input.is_refused ||
           (!source->is_followed && input.open == 0))
         continue;
       left += intake.outputs.size() - input.results.size() + (input.open > 0 ? 2 : 1);

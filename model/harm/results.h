@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Results: follows each input of a processor or a program to the records that it caused. A
 // simulated processor names its inputs. A record of a program belongs to each earlier input whose
-// id it contains, or whose value it has.
+// id it contains, or whose value it has. Commands may also offer inputs, and list results.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -39,6 +40,9 @@ class Results {
   void on(const Moment& moment, const history::ClientStopped&);
   void on(const Moment& moment, const history::TasksAssigned& event);
   void on(const Moment& moment, const history::IdsFound& event);
+  void on(const Moment& moment, const history::InputOffered& event);
+  void on(const Moment& moment, const history::InputAnswered& event);
+  void on(const Moment& moment, const history::ResultsListed& event);
   void on(const Moment& moment, const history::RecordDerived& event);
   void on(const Moment& moment, const history::SendInvoked& event);
   void on(const Moment& moment, const history::GroupAssigned& event);
@@ -59,11 +63,15 @@ class Results {
   struct Input {
     uint32_t reads = 0;  // at different offsets
     std::vector<RecordRef> results;
+    uint32_t listed = 0;
+    int64_t offered_ns = -1;
+    bool is_accepted = false;
   };
   struct Place {
     const Receipts::Progress* progress = nullptr;  // of the party that has read it last
     Offset begin = INT64_MAX;                      // the lowest position
     ByOffset<uint64_t> digests;                    // as they were last read
+    ByOffset<uint64_t> ids;  // of the same records, because equal values may have different keys
   };
   // One topic, as a group or a lone client reads it.
   struct Source {
@@ -82,10 +90,11 @@ class Results {
     std::map<std::string, Source*> sources;  // by topic
     // The source of each id that it has read; null if it had sent the id before.
     IndexedMap<uint64_t, Source*> known;
-    std::vector<uint64_t> next_ids;  // of its next record
-    Source* next_source = nullptr;   // of a simulated processor: where that id is from
-    std::set<std::string> written;   // topics
-    std::set<uint64_t> read_back;    // ids
+    std::vector<uint64_t> next_ids;                      // of its next record
+    std::deque<std::pair<uint64_t, uint64_t>> read_ids;  // digest and id, for its next poll
+    Source* next_source = nullptr;  // of a simulated processor: where that id is from
+    std::set<std::string> written;  // topics
+    std::set<uint64_t> read_back;   // ids
     std::set<std::string> notes;
     std::vector<std::pair<uint64_t, RecordRef>> sent;  // with their ids
   };
@@ -98,8 +107,13 @@ class Results {
   uint64_t id_in(const Source& source, uint64_t digest) const {
     return source.has_ids ? id_of(digest) : digest;
   }
-  Source* origin_of(uint64_t id, Source& source) const;
-  Source* relayed_from(uint64_t id, const std::string& topic) const;
+  Source* origin_of(uint64_t id, Source& source);
+  Source* relayed_from(uint64_t id, const std::string& topic);
+  // Returns the sources whose inputs have this id, without those that only pass it on.
+  std::vector<Source*> owners_of(uint64_t id);
+  bool is_read(const std::string& topic) const;
+  bool has_ledger() const;
+  Intake count_offers(const RecordCounts& records, const std::vector<WantedRecords>& wanted) const;
   static std::vector<FollowedInput> own_records(const Worker& worker, const RecordCounts& records);
 
   Parties& parties_;
@@ -110,6 +124,9 @@ class Results {
   // By group, or by the node of a lone client, and by topic.
   std::map<std::tuple<std::string, int32_t, std::string>, Source> sources_;
   IndexedMap<uint64_t, uint64_t> ids_;  // of the inputs that have one, by digest
+  Source offers_;                       // it has no topic
+  std::map<int32_t, std::vector<history::ListedLine>> lists_;  // by node
+  bool is_listed_ = false;  // all lists are there, and have results
 
   int64_t first_asked_ns_ = -1;
   int64_t progress_ns_ = 0;

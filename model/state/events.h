@@ -79,7 +79,9 @@ using RecordedEvents = EventTypes<
     history::ReadFrom, history::IdsFound, history::TopicMissed, history::ResourceUsed,
     history::RecordsUnsent, history::TasksAssigned, history::TaskChanged, history::OtherKafkaUsed,
     history::ClientMoved, history::RecordProcessed, history::StreamDiscarded,
-    history::RequestWritten, history::ResponseRead, history::ConnectionEnded>;
+    history::RequestWritten, history::ResponseRead, history::ConnectionEnded, history::InputOffered,
+    history::InputAnswered, history::ResultsListed, history::AddressUsed,
+    history::RequestUnsupported>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

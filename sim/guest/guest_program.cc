@@ -161,7 +161,10 @@ class GuestProgram final : public sim::Program {
       first.process.descriptors.set(descriptor, system_->files.add(std::move(file)), false);
     };
     open(0, std::make_unique<TextFile>(std::string()));
-    open(1, std::make_unique<OutputFile>(observed(system_->printer.output())));
+    open(1, std::make_unique<OutputFile>(
+                [this, print = observed(system_->printer.output())](std::string_view text) {
+                  if (!options_.on_output || options_.on_output(text)) print(text);
+                }));
     open(2, std::make_unique<OutputFile>(observed(system_->printer.errors())));
     scope_.spawn(live(&first));
     return {};

@@ -42,6 +42,12 @@ foreach(part Runs Relays Correct Others)
 endforeach()
 set_tests_properties(applications.review.Correct PROPERTIES LABELS "clients;repetitions")
 set_tests_properties(applications.review.Others PROPERTIES LABELS "clients;other-registries")
+foreach(part Runs Refusals Sinks Gateways Example Repair)
+  add_test(NAME applications.ledger.${part} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/ledger_test.py"
+           $<TARGET_FILE:faultline> "${PROJECT_SOURCE_DIR}/build/clients" ${part})
+  set_tests_properties(applications.ledger.${part} PROPERTIES LABELS clients SKIP_RETURN_CODE 77 TIMEOUT 900 COST 60)
+endforeach()
+set_tests_properties(applications.ledger.Gateways applications.ledger.Repair PROPERTIES LABELS "clients;repetitions")
 add_test(NAME applications.hunt COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/hunt_test.py")
 set_tests_properties(applications.hunt PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/analysis/python")
 add_test(NAME applications.plain_container COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/plain_container_test.py"

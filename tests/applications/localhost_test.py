@@ -2,6 +2,7 @@
 """Goal: for a program, localhost:9092 works like a list of all brokers. Method: broker n leads partition n-1, so a fetch shows which one answers."""
 import json
 import pathlib
+import shutil
 import sys
 import unittest
 
@@ -39,8 +40,30 @@ class Localhost(Checkout):
 server = socket.create_server(("", 9092))
 client = socket.create_connection(("localhost", 9092))
 server.accept()[0].sendall(b"mine")
-print(client.recv(4).decode(), socket.socket().connect_ex(("localhost", 9093)))""")
+print(client.recv(4).decode(), socket.socket().connect_ex(("localhost", 8093)))""")
         self.assertEqual(["mine 111"], self.printed(f"{sys.executable} own.py"))
+
+    def test_unknown_names_lead_to_the_brokers_only_at_their_ports(self):
+        self.write("names.py", """import socket
+for address in ("Kafka", 29092), ("192.168.1.7", 9094), ("mq.example", 7777), ("other.example", 7777), ("no.invalid", 9092):
+    try:
+        print(socket.socket().connect_ex(address) == 0)
+    except socket.gaierror:
+        print("unknown")""")
+        printed = self.printed(f"{sys.executable} names.py", "--set", "clients[id=app].broker_addresses=mq.example:7777")
+        self.assertEqual(["True", "True", "True", "False", "unknown"], printed)
+
+    @unittest.skipUnless(shutil.which("node"), "needs Node, whose resolver does not read /etc/hosts")
+    def test_dns_queries_are_answered(self):
+        self.write("dns.js", """const dns = require("dns").promises;
+(async () => {
+  console.log((await dns.resolve4("B1"))[0] === (await dns.lookup("b1")).address);
+  for (const query of [() => dns.resolve6("b1"), () => dns.resolve4("no.invalid")]) await query().catch(error => console.log(error.code));
+})();""")
+        self.assertEqual(["true", "ENODATA", "ENOTFOUND"], self.printed("node dns.js"))
+
+    def test_a_job_in_the_background_has_a_standard_input(self):
+        self.assertEqual(["0"], self.printed("cat & wait $!; echo $?"))
 
 
 if __name__ == "__main__":

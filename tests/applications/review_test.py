@@ -116,6 +116,11 @@ class Runs(InFolder):
             self.assertEqual([], result["failures"])
             self.assertRegex(result["errors"][0], reason)
 
+    def test_an_id_may_be_in_the_key_alone(self):
+        result = self.play(0, None, "--app", f"web={PYTHON} keyed.py source", "--app", f"app={PYTHON} keyed.py", errors=[REFUSAL])
+        counts, = result["account"]["app"]["inputs"]
+        self.assertEqual((30, 27, 3, 0), tuple(counts[key] for key in ("inputs", "done", "dropped", "repeated")))
+
     def test_wrong_options_are_named(self):
         (self.folder / "plain.jsonl").write_text('{"id": "{{id}}"}\n\n{"id": 5}\n', encoding="utf-8")
         for words, reason in ((["--app", "a", "--input", "plain.jsonl"], "line 3 has no {{id}}"), (["--app", "a", "--app", "b"], "name further"),

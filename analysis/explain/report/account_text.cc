@@ -114,9 +114,14 @@ std::string parts_text(const check::ClientAccount& client) {
 std::string intakes_text(const check::ClientAccount& client) {
   std::string text;
   for (const check::Intake& intake : client.intakes) {
-    if (intake.inputs == 0 || (!intake.is_followed() && client.sent == 0)) continue;
-    text += fmt::format("; {} inputs from {}{}: ", grouped(intake.inputs), intake.topic,
-                        intake.group.empty() ? "" : " in group " + intake.group);
+    if (intake.topic.empty())
+      text += fmt::format("; {} inputs offered: {} refused, ", grouped(intake.inputs),
+                          grouped(intake.refused));
+    else if (intake.inputs > 0 && (intake.is_followed() || client.sent > 0))
+      text += fmt::format("; {} inputs from {}{}: ", grouped(intake.inputs), intake.topic,
+                          intake.group.empty() ? "" : " in group " + intake.group);
+    else
+      continue;
     if (!intake.is_followed()) {
       text += "results not measured, as none has the id or the value of an input";
       continue;

@@ -31,13 +31,15 @@ class Review:
 def review(*paths: str | os.PathLike[str], bootstrap: str | None = None, set: Settings | None = None,
            accept: Iterable[str] = (), page: str | os.PathLike[str] | None = None,
            app: str | None = None, input: str | os.PathLike[str] | None = None, check: str | None = None,
-           base: str | os.PathLike[str] | None = None, patch: str | os.PathLike[str] | None = None) -> Review:
+           base: str | os.PathLike[str] | None = None, patch: str | os.PathLike[str] | None = None,
+           send: str | None = None, results: str | None = None) -> Review:
     """Simulates failures of the clusters in these files and folders, or of the service that `app` starts.
 
-    Raises FaultlineError if no weakness was found, but some input cannot be read or the service does not work.
+    Raises FaultlineError if no weakness was found, but some input cannot be read or the service does not work or is not measured.
     """
     options = [f"--accept={rule}" for rule in ([accept] if isinstance(accept, str) else accept)]
-    named = {"bootstrap": bootstrap, "page": page, "app": app, "input": input, "check": check, "base": base, "patch": patch}
+    named = {"bootstrap": bootstrap, "page": page, "app": app, "input": input, "check": check, "base": base, "patch": patch,
+             "send": send, "results": results}
     options += [f"--{name}={os.fspath(value)}" for name, value in named.items() if value]
     result = json.loads(call("review", *(os.fspath(path) for path in paths), "--json", *options, sets=set))
     if result["verdict"] == "unreadable":

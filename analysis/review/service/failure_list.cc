@@ -26,17 +26,34 @@ constexpr size_t kPlacesMax = 8;
 constexpr size_t kTopicRunsMax = 4;
 constexpr std::string_view kSample = R"({"id": "{{id}}", "amount": 42})";
 
-Client application(const Program& program) {
+Client application(const Program& program, const Surroundings& around) {
   return {.id = program.name,
           .type = scenarios::ClientType::kApplication,
           .command = program.command,
-          .exit = program.exit};
+          .exit = program.exit,
+          .broker_addresses = {around.broker_addresses.begin(), around.broker_addresses.end()},
+          .shares_ports = true};
+}
+
+Client list_of(const Service& service, const Surroundings& around, std::string_view suffix = {}) {
+  Client list = application({std::string(kListClient).append(suffix), service.results}, around);
+  list.is_at_end = true;
+  list.results_of = std::string(service.main.name).append(suffix);
+  return list;
 }
 
 // A producer writes to its topics in turn, so the samples of each topic are interleaved.
 Client feed(const Service& service, const Surroundings& around, Duration start, int64_t count,
             int64_t per_second) {
-  Client client{.id = count == kEarlyInputs ? "early-inputs" : "late-inputs",
+  const std::string name(count == kEarlyInputs ? kEarlyClient : kLateClient);
+  if (!service.send.empty()) {
+    Client sender = application({name, service.send}, around);
+    sender.start = start;
+    sender.inputs = count;
+    sender.input_interval = milliseconds(1000 / per_second);
+    return sender;
+  }
+  Client client{.id = name,
                 .topics = {around.fed.begin(), around.fed.end()},
                 .start = start,
                 .stop = start + seconds(count) / per_second - milliseconds(1),
@@ -61,7 +78,7 @@ Scenario scenario_until(Duration end, const Service& service, const Surroundings
   Scenario scenario{.name = "no-failure", .rules = scenarios::RuleSet::kKafka44, .time = end};
   scenario.files = service.files;
   scenario.faults.random.quiet_after = end;
-  scenario.settle = std::max(seconds(5), around.reads ? begin + kFeeding - end : kRecovery);
+  scenario.settle = std::max(seconds(5), around.has_inputs ? begin + kFeeding - end : kRecovery);
   for (const char* id : {"b1", "b2", "b3"}) scenario.cluster.brokers.push_back({id, ""});
   scenario.cluster.voters = {"b1", "b2", "b3"};
   scenario.cluster.config = {{"default.replication.factor", "3"},
@@ -71,30 +88,31 @@ Scenario scenario_until(Duration end, const Service& service, const Surroundings
                              {"transaction.state.log.num.partitions", "3"}};
   for (const std::string& topic : around.topics) scenario.topics.push_back({topic, 3, 3, {}, {}});
   if (scenario.topics.empty()) scenario.topics.push_back({"faultline-unused", 3, 3, {}, {}});
-  Client& main = scenario.clients.emplace_back(application(service.main));
-  main.is_service = around.reads;
-  main.start = seconds((service.others.empty() ? 0 : 5) + (is_shifted && !around.reads ? 7 : 0));
+  Client& main = scenario.clients.emplace_back(application(service.main, around));
+  main.is_service = around.has_inputs;
+  main.start =
+      seconds((service.others.empty() ? 0 : 5) + (is_shifted && !around.has_inputs ? 7 : 0));
   for (const Program& program : service.others) {
-    Client& other = scenario.clients.emplace_back(application(program));
+    Client& other = scenario.clients.emplace_back(application(program, around));
     if (!around.sources.contains(program.name)) continue;
     other.start = begin + (is_shifted ? milliseconds(700) : Duration{});
     other.stop = end + seconds(5);
   }
+  const bool is_fed = around.has_inputs && (!around.fed.empty() || !service.send.empty());
   for (Program check : service.checks) {
-    if (!around.fed.empty())
-      check.command = fmt::format("export INPUTS={}; {}", kInputs, check.command);
-    scenario.clients.emplace_back(application(check)).is_at_end = true;
+    if (is_fed) check.command = fmt::format("export INPUTS={}; {}", kInputs, check.command);
+    scenario.clients.emplace_back(application(check, around)).is_at_end = true;
   }
-  if (around.fed.empty()) return scenario;
+  if (around.has_inputs && !service.results.empty())
+    scenario.clients.push_back(list_of(service, around));
+  if (!is_fed) return scenario;
   scenario.clients.push_back(feed(service, around, begin, kEarlyInputs, is_shifted ? 17 : 5));
   scenario.clients.push_back(feed(service, around, end - seconds(1), kInputs - kEarlyInputs, 2));
   return scenario;
 }
 
-// Failures strike just after the service has received an input, or has sent a record.
-Duration moment_of(const Sighting& healthy) {
-  const std::vector<int64_t>& times =
-      healthy.reads_ns.empty() ? healthy.sends_ns : healthy.reads_ns;
+// Failures strike just after the service has accepted or received an input, or has sent a record.
+Duration moment_of(const std::vector<int64_t>& times) {
   const auto due = std::ranges::lower_bound(times, times.front() + kFailsAfter.ns);
   return microseconds(
       std::min(due == times.end() ? INT64_MAX : *due, times[times.size() / 2]) / 1000 + 1);
@@ -108,7 +126,7 @@ class FailureList {
         around_(around),
         healthy_(healthy),
         limits_(limits),
-        at_(moment_of(healthy)) {}
+        at_(moment_of(healthy.work_ns())) {}
 
   std::vector<ServiceFailure> all() && {
     add_of_brokers();
@@ -154,7 +172,7 @@ class FailureList {
     begin("sigterm", "the service gets SIGTERM");
     scenario_.clients.front().is_service = true;
     add_fault(FaultKind::kStop, name, seconds(1));
-    finish(!around_.reads && healthy_.has_finished ? "the program ends by itself" : "");
+    finish(!around_.has_inputs && healthy_.has_finished ? "the program ends by itself" : "");
     add_kills();
     const Duration pause = session() + seconds(15);
     begin("pause", "one of two instances pauses beyond its session",
@@ -162,6 +180,8 @@ class FailureList {
     Client second = scenario_.clients.front();
     second.id += kSecondInstance;
     scenario_.clients.push_back(std::move(second));
+    if (!service_.results.empty())
+      scenario_.clients.push_back(list_of(service_, around_, kSecondInstance));
     add_fault(FaultKind::kPause, name, pause);
     finish(no_group());
   }
@@ -174,15 +194,23 @@ class FailureList {
       failure.scenarios.emplace_back(std::move(where), to_json(std::exchange(scenario_, unharmed)));
     };
     add_fault(FaultKind::kKill, service_.main.name, seconds(1));
-    keep(around_.reads ? "just after it has received an input" : "just after it has sent a record");
-    if (!healthy_.written.empty() && around_.reads) {
+    keep(!service_.send.empty() ? "just after it has accepted an input"
+         : around_.has_inputs   ? "just after it has received an input"
+                                : "just after it has sent a record");
+    if (!service_.send.empty() && !healthy_.reads_ns.empty()) {
+      add_fault(FaultKind::kKill, service_.main.name, seconds(1),
+                moment_of(healthy_.reads_ns) - at_);
+      keep("just after it has fetched an input");
+    }
+    if (!healthy_.written.empty()) {
       fail_writes(passing_error(), 0);
       add_fault(FaultKind::kKill, service_.main.name, kFailure - seconds(12), seconds(12));
       keep("while its writes have waited for 12 s");
     }
-    const int64_t first_ns = (around_.reads ? healthy_.reads_ns : healthy_.sends_ns).front();
+    const int64_t first_ns = healthy_.work_ns().front();
+    const size_t most = failure.scenarios.size() + kPlacesMax;
     for (const auto& [place, middle_ns] : healthy_.places) {
-      if (middle_ns < first_ns || failure.scenarios.size() >= 2 + kPlacesMax) continue;
+      if (middle_ns < first_ns || failure.scenarios.size() >= most) continue;
       add_fault(FaultKind::kKill, service_.main.name, seconds(1)).place = place;
       keep(place);
     }
@@ -259,13 +287,34 @@ bool is_internal(const std::string& topic) {
          topic.contains("repartition");
 }
 
+// An address at which no program listens may be that of the brokers. It leads to them for one run,
+// and remains so if they have understood the service.
+void probe_addresses(const Sighting& seen, Surroundings& around) {
+  if (seen.unsupported.empty())
+    std::erase_if(around.broker_addresses,
+                  [&](const std::string& each) { return !seen.reached.contains(each); });
+  for (const std::string& address : seen.unreached)
+    if (!seen.has_spoken && !address.ends_with(":80") && !address.ends_with(":443") &&
+        around.probed.insert(address).second)
+      around.broker_addresses.insert(address);
+}
+
 }  // namespace
 
+std::string with_slow_end(const std::string& scenario) {
+  Scenario slow = scenarios::parse_scenario(scenario, "scenario").scenario;
+  scenarios::Client& late = *std::ranges::find(slow.clients, kLateClient, &scenarios::Client::id);
+  late.input_interval = seconds(33);
+  slow.settle = late.input_interval * (late.inputs - 1);
+  return to_json(slow);
+}
+
 std::string healthy_scenario(const Service& service, const Surroundings& around, bool is_shifted) {
-  Scenario scenario = scenario_until(
-      around.reads ? seconds(around.begin_s) + kFailsAfter + kFailure : seconds(around.length_s),
-      service, around, is_shifted);
-  if (!around.reads) scenario.settle = seconds(5);
+  Scenario scenario =
+      scenario_until(around.has_inputs ? seconds(around.begin_s) + kFailsAfter + kFailure
+                                       : seconds(around.length_s),
+                     service, around, is_shifted);
+  if (!around.has_inputs) scenario.settle = seconds(5);
   return to_json(scenario);
 }
 
@@ -274,6 +323,15 @@ Surroundings adapted(const Service& service, Surroundings around, const Sighting
   const Surroundings before = around;
   for (const std::string& topic : seen.missed)
     if (!seen.written.contains(topic) && !is_internal(topic)) around.topics.insert(topic);
+  probe_addresses(seen, around);
+  if (!service.send.empty()) {
+    if (around.has_inputs || around != before || seen.is_cut_short) return around;
+    around.has_inputs = seen.ready_ns > 0 || around.length_s == kSlowStartS;
+    around.begin_s =
+        std::max<int64_t>(seen.ready_ns / seconds(1).ns, seen.ready_ns > 0 ? 0 : 8) + 2;
+    if (!around.has_inputs) around.length_s = kSlowStartS;
+    return around;
+  }
   std::set<std::string> inputs = seen.subscribed.empty() ? seen.fetched : seen.subscribed;
   std::erase_if(inputs, [&](const std::string& topic) {
     return is_internal(topic) || seen.written.contains(topic);
@@ -287,11 +345,13 @@ Surroundings adapted(const Service& service, Surroundings around, const Sighting
             : (nanoseconds(seen.sends_ns.front()) + kFailsAfter + kUnwritable + kRecovery).ns /
                       seconds(1).ns +
                   30;
-    if (around == before) around.length_s = std::max(around.length_s, length_s);
+    if (around == before && !seen.is_cut_short &&
+        (seen.unsupported.empty() || !seen.sends_ns.empty()))
+      around.length_s = std::max(around.length_s, length_s);
     return around;
   }
-  if (!around.reads) around.begin_s = seen.ready_ns / seconds(1).ns + 2;
-  around.reads = true;
+  if (!around.has_inputs) around.begin_s = seen.ready_ns / seconds(1).ns + 2;
+  around.has_inputs = true;
   for (const auto& [program, topics] : seen.written_by_others)
     for (const std::string& topic : topics)
       if (inputs.erase(topic) > 0) around.sources.insert(program);

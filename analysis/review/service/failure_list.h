@@ -6,7 +6,7 @@
 
 namespace faultline::review {
 
-// How many inputs simulated producers write in each scenario.
+// How many inputs each scenario has.
 inline constexpr int64_t kInputs = 162;
 inline constexpr int64_t kEarlyInputs = 150;  // the others come at the end of the failure
 
@@ -24,6 +24,8 @@ std::string healthy_scenario(const Service& service, const Surroundings& around,
                              bool is_shifted = false);
 // Returns the surroundings that the service has asked for in a run without faults.
 Surroundings adapted(const Service& service, Surroundings around, const Sighting& seen);
+// Returns the scenario with its last inputs of --send spread over six minutes.
+std::string with_slow_end(const std::string& scenario);
 // `limits` become `expect`, so that `faultline run` fails like the review.
 std::vector<ServiceFailure> failures_of(const Service& service, const Surroundings& around,
                                         const Sighting& healthy,

@@ -11,6 +11,24 @@ namespace {
 using check::FollowedInput;
 using Inputs = std::vector<FollowedInput>;
 
+// The input whose story explains an outcome.
+struct Example {
+  enum Harm : uint8_t { kNone, kRepeated, kRefused, kWaiting, kDropped };
+  void offer(Harm its_harm, const FollowedInput& input) {
+    if (its_harm < harm || (its_harm == harm && input.acked_ns >= acked_ns)) return;
+    *this = {its_harm, input.id, input.acked_ns};
+  }
+
+  Harm harm = kNone;
+  uint64_t id = 0;
+  int64_t acked_ns = 0;
+};
+
+Inputs accepted_of(Inputs inputs) {
+  std::erase_if(inputs, [](const FollowedInput& each) { return each.is_refused; });
+  return inputs;
+}
+
 bool are_uniform(const Inputs& inputs) {
   return std::ranges::all_of(inputs, [&](const FollowedInput& each) {
     return each.results == inputs.front().results && each.copies == inputs.front().copies;
@@ -42,24 +60,52 @@ void compare_results(const FollowedInput& input, const FollowedInput& healthy, O
   outcome.dropped = outcome.dropped.value_or(0) + missing - waiting;
 }
 
-void compare_inputs(const Inputs& inputs, const Inputs& healthy, Insight insight,
-                    Outcome& outcome) {
+void compare_inputs(const Inputs& inputs, const Inputs& healthy, Insight insight, Outcome& outcome,
+                    Example& example) {
   std::map<uint64_t, const FollowedInput*> known;
   for (const FollowedInput& each : healthy) known[each.digest] = &each;
   const FollowedInput* const usual =
       !healthy.empty() && are_uniform(healthy) ? healthy.data() : nullptr;
   for (const FollowedInput& input : inputs) {
     const FollowedInput* const before = known.contains(input.digest) ? known[input.digest] : usual;
+    const auto [dropped, waiting, repeated] =
+        std::tuple(outcome.dropped, outcome.waiting, outcome.repeated);
     outcome.inputs += input.copies;
-    if (insight == Insight::kCommits)
-      outcome.waiting += input.open;
-    else if (before != nullptr)
+    if (input.is_refused)
+      ++outcome.refused;
+    else if (insight == Insight::kResults && before != nullptr)
       compare_results(input, *before, outcome);
-    else if (input.results.empty() && input.open > 0)
+    else if (insight == Insight::kNoResults || (input.results.empty() && input.open > 0))
       outcome.waiting += input.open;
     else
       outcome.unjudged += input.copies;
+    const bool is_skipped = insight == Insight::kNoResults && !input.is_refused &&
+                            input.open == 0 && input.finished_ns < 0;
+    if (outcome.dropped != dropped || is_skipped) example.offer(Example::kDropped, input);
+    if (outcome.waiting != waiting) example.offer(Example::kWaiting, input);
+    if (outcome.repeated != repeated) example.offer(Example::kRepeated, input);
   }
+}
+
+const FollowedInput* last_offered(const Sighting& seen) {
+  if (!seen.inputs.contains("")) return nullptr;
+  return &*std::ranges::max_element(seen.inputs.at(""), {}, &FollowedInput::acked_ns);
+}
+
+// Adds the first faults to the input's own steps, without the crashes that came before them.
+Story story_of(const Sighting& seen, const Example& example) {
+  constexpr size_t kOwnStepsMax = 6;
+  constexpr size_t kFaultsMax = 3;
+  if (example.harm == Example::kNone || !seen.stories.contains(example.id)) return {};
+  Story story = seen.stories.at(example.id);
+  std::vector<StoryStep>& steps = story.steps;
+  if (steps.size() > kOwnStepsMax) steps.erase(steps.begin() + kOwnStepsMax - 2, steps.end() - 2);
+  const int64_t begin_ns = steps.empty() ? 0 : steps.front().time_ns;
+  const size_t most = steps.size() + kFaultsMax;
+  for (const StoryStep& fault : seen.faults)
+    if (steps.size() < most && (fault.time_ns >= begin_ns || !fault.text.contains("exit code")))
+      steps.insert(std::ranges::upper_bound(steps, fault.time_ns, {}, &StoryStep::time_ns), fault);
+  return story;
 }
 
 // Adds the topics in which an input has a result besides all those that it should have.
@@ -67,7 +113,7 @@ void add_moved(const Inputs& inputs, const Inputs& healthy, std::set<std::string
   std::map<uint64_t, const FollowedInput*> known;
   for (const FollowedInput& each : healthy) known[each.digest] = &each;
   for (const FollowedInput& input : inputs) {
-    if (!known.contains(input.digest)) continue;
+    if (!known.contains(input.digest) || known[input.digest]->is_refused) continue;
     const auto& due = known[input.digest]->results;
     if (!std::ranges::includes(std::views::keys(input.results), std::views::keys(due))) continue;
     for (const auto& [topic, count] : input.results)
@@ -78,19 +124,22 @@ void add_moved(const Inputs& inputs, const Inputs& healthy, std::set<std::string
 uint64_t open_inputs(const Sighting& seen) {
   uint64_t open = 0;
   for (const auto& [topic, inputs] : seen.inputs)
-    for (const FollowedInput& input : inputs) open += input.open;
+    for (const FollowedInput& input : inputs) open += input.is_refused ? 0 : input.open;
   return open;
 }
 
 void compare_own_records(const Sighting& seen, const Sighting& healthy, Insight insight,
-                         Outcome& outcome) {
+                         Outcome& outcome, Example& example) {
   const auto is_repeated = [](const FollowedInput& each) { return each.result_count() > 1; };
   std::set<uint64_t> sent;
   uint64_t dropped = 0;
   for (const FollowedInput& record : seen.own_records) {
     sent.insert(record.digest);
     const bool is_in_flight = !seen.has_finished && seen.end_ns - record.acked_ns < seconds(10).ns;
-    dropped += record.results.empty() && !is_in_flight ? 1 : 0;
+    if (record.result_count() > 1) example.offer(Example::kRepeated, record);
+    if (!record.results.empty() || is_in_flight) continue;
+    ++dropped;
+    example.offer(Example::kDropped, record);
   }
   outcome.inputs = seen.own_records.size();
   // A record that expires inside a library leaves a gap among those of the healthy run.
@@ -111,7 +160,21 @@ void compare_own_records(const Sighting& seen, const Sighting& healthy, Insight 
 }  // namespace
 
 bool is_uniform(const Sighting& seen) {
-  return std::ranges::all_of(std::views::values(seen.inputs), are_uniform);
+  return std::ranges::all_of(std::views::values(seen.inputs),
+                             [](const Inputs& each) { return are_uniform(accepted_of(each)); });
+}
+
+size_t unflushed(const Sighting& seen) {
+  size_t count = 0;
+  int64_t first_without_ns = INT64_MAX;
+  int64_t last_with_ns = 0;
+  for (const auto& [topic, inputs] : seen.inputs)
+    for (const FollowedInput& input : accepted_of(inputs)) {
+      if (!input.results.empty()) last_with_ns = std::max(last_with_ns, input.acked_ns);
+      if (input.results.empty()) first_without_ns = std::min(first_without_ns, input.acked_ns);
+      count += input.results.empty() ? 1 : 0;
+    }
+  return last_with_ns < first_without_ns ? count : 0;
 }
 
 std::set<std::string> forget_unsteady(std::span<Sighting> others, Sighting& healthy) {
@@ -134,13 +197,14 @@ std::set<std::string> forget_unsteady(std::span<Sighting> others, Sighting& heal
 Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insight, int64_t end_ns) {
   Outcome outcome{.read_again = seen.read_again, .delay_ns = seen.delay_ns, .checks = seen.checks};
   // It may have to wait for its database at first.
-  const std::vector<int64_t>& work_ns =
-      healthy.reads_ns.empty() ? healthy.sends_ns : healthy.reads_ns;
+  const std::vector<int64_t>& work_ns = healthy.work_ns();
+  Example example;
   outcome.crashes = static_cast<uint64_t>(std::ranges::count_if(
       seen.crashes_ns, [&](int64_t ns) { return work_ns.empty() || ns >= work_ns.front(); }));
   if (outcome.crashes > 0) outcome.crash = seen.crash;
   if (insight == Insight::kOwnRecords || insight == Insight::kSameRecords) {
-    compare_own_records(seen, healthy, insight, outcome);
+    compare_own_records(seen, healthy, insight, outcome, example);
+    outcome.story = story_of(seen, example);
     outcome.topics = healthy.written;
     outcome.is_stuck = healthy.has_finished
                            ? !seen.has_finished
@@ -153,16 +217,24 @@ Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insigh
       return std::tuple(outcome.dropped, outcome.repeated, outcome.waiting);
     };
     const auto before = harm();
-    compare_inputs(inputs, healthy.inputs.contains(topic) ? healthy.inputs.at(topic) : Inputs{},
-                   insight, outcome);
-    if (harm() != before) outcome.topics.insert(topic);
+    compare_inputs(
+        inputs, healthy.inputs.contains(topic) ? accepted_of(healthy.inputs.at(topic)) : Inputs{},
+        insight, outcome, example);
+    if (harm() != before && !topic.empty()) outcome.topics.insert(topic);
   }
-  if (insight == Insight::kCommits) {
+  if (insight == Insight::kNoResults) {
     // Some clients never commit the last record of a partition.
     outcome.waiting -= std::min(outcome.waiting, open_inputs(healthy));
     if (seen.skipped > 0) outcome.dropped = seen.skipped;
   }
-  outcome.is_stuck = outcome.waiting > 0;
+  const FollowedInput* const last = last_offered(seen);
+  const FollowedInput* const usual = last_offered(healthy);
+  outcome.refuses_last =
+      last != nullptr && last->is_refused && usual != nullptr && !usual->is_refused;
+  if (outcome.refuses_last) example.offer(Example::kRefused, *last);
+  outcome.is_stuck = outcome.waiting > 0 || outcome.refuses_last;
+  if (outcome.dropped > 0 || outcome.repeated > 0 || outcome.is_stuck)
+    outcome.story = story_of(seen, example);
   return outcome;
 }
 

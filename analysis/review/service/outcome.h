@@ -13,13 +13,14 @@ namespace faultline::review {
 // What can be told about a service.
 enum class Insight : uint8_t {
   kResults,      // each input is followed to its results
-  kCommits,      // only how far it has read and committed
+  kNoResults,    // only a check can judge them; commits show whether it recovers
   kOwnRecords,   // it has no inputs; its records are followed into the log
   kSameRecords,  // likewise, and it sends the same records in each run
 };
 
 struct Outcome {
   uint64_t inputs = 0;
+  uint64_t refused = 0;               // no other count has them
   std::optional<uint64_t> dropped{};  // none: not measured
   std::optional<uint64_t> repeated{};
   uint64_t waiting = 0;
@@ -27,16 +28,20 @@ struct Outcome {
   uint64_t unjudged = 0;  // the run without faults does not show what results they should have
   uint64_t read_again = 0;
   bool is_stuck = false;  // it never recovers
+  bool refuses_last = false;
   uint64_t crashes = 0;
   std::string crash{};
   int64_t delay_ns = 0;
   std::vector<CheckEnd> checks{};
   std::set<std::string> topics{};   // of the inputs that were harmed
   std::set<std::string> lacking{};  // the topics that lack results
+  Story story{};                    // of the input with the worst harm, among the faults
 };
 
 // Returns whether all inputs have as many results in each topic.
 bool is_uniform(const Sighting& seen);
+// Returns how many inputs lack a result, if these are the last ones and all others have one.
+size_t unflushed(const Sighting& seen);
 // Removes the results in those topics whose records belong to other inputs in each run, such as a
 // note after every 25th input. Returns these topics.
 std::set<std::string> forget_unsteady(std::span<Sighting> others, Sighting& healthy);

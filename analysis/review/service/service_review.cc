@@ -10,12 +10,13 @@
 #include <fmt/ranges.h>
 
 #include "analysis/review/player.h"
+#include "analysis/review/service/diagnosis.h"
 
 namespace faultline::review {
 
 namespace {
 
-constexpr int kRoundsMax = 8;
+constexpr int kRoundsMax = 12;
 
 bool has_failed_check(const Outcome& outcome) {
   return !std::ranges::all_of(outcome.checks, &CheckEnd::has_passed);
@@ -30,13 +31,13 @@ bool has_results(const Sighting& seen) {
 auto gravity_of(const ServiceRow& row) {
   const Outcome& outcome = row.outcome;
   return std::tuple(row.is_weak, outcome.dropped.value_or(0) + outcome.waiting,
-                    outcome.repeated.value_or(outcome.read_again), outcome.delay_ns);
+                    outcome.repeated.value_or(outcome.read_again), outcome.refused,
+                    outcome.delay_ns);
 }
 
 class Examination {
  public:
-  Examination(ServiceReview& review, size_t jobs,
-              const std::function<void(size_t, size_t)>& progress)
+  Examination(ServiceReview& review, size_t jobs, const ServiceProgress& progress)
       : review_(review),
         service_(review.service),
         healthy_(review.healthy),
@@ -45,25 +46,52 @@ class Examination {
 
   void run() {
     learn();
-    if (const std::string why = why_unhealthy(); !why.empty()) return stop(why);
-    review_.insight = !review_.around.reads  ? Insight::kOwnRecords
-                      : healthy_.is_followed ? Insight::kResults
-                                             : Insight::kCommits;
+    const Surroundings& around = review_.around;
+    if (const std::string why = why_unhealthy(service_, around, healthy_); !why.empty())
+      return stop(why);
+    review_.insight = around.has_inputs ? Insight::kResults : Insight::kOwnRecords;
+    if (const std::string why = why_no_results(service_, around, healthy_); !why.empty()) {
+      if (service_.checks.empty() && !healthy_.has_commits)
+        return stop("nothing is measured: " + why);
+      give_up_results(why);
+      if (!review_.has_verdict)
+        progress_.on_warning(fmt::format(
+            "{} cannot pass, because {}. The failures can only show whether it recovers",
+            service_.main.name, why));
+    }
+    simulate_failures();
+    if (!review_.has_verdict && !review_.rows.empty())
+      review_.errors.push_back(fmt::format("{} has no verdict. Not measured: {}{}",
+                                           service_.main.name, review_.unmeasured,
+                                           clues_of(healthy_)));
+    if (service_.send.empty() && !healthy_.ports.empty())
+      review_.untested.push_back(
+          fmt::format("requests to port {} (--send)", fmt::join(healthy_.ports, " and ")));
+    if (!service_.others.empty()) review_.untested.emplace_back("failures of the other programs");
+    review_.untested.emplace_back("load, power losses, the order and the contents of results");
+  }
+
+ private:
+  enum class Stage : uint8_t { kLearning, kFailures };
+
+  void simulate_failures() {
     // Records or results that depend on timing cannot be compared between runs.
-    const bool is_doubtful = review_.around.reads ? !is_uniform(healthy_) : service_.others.empty();
+    const bool is_doubtful =
+        review_.around.has_inputs ? !is_uniform(healthy_) : service_.others.empty();
     std::vector<std::string> scenarios{review_.healthy_scenario};
     if (is_doubtful)
       scenarios.push_back(healthy_scenario(service_, review_.around, /*is_shifted=*/true));
     const size_t first = scenarios.size();
-    const std::vector<ServiceFailure> failures =
+    std::vector<ServiceFailure> failures =
         failures_of(service_, review_.around, healthy_, limits());
     for (const ServiceFailure& failure : failures)
       for (const auto& [where, scenario] : failure.scenarios) scenarios.push_back(scenario);
-    std::vector<Sighting> seen = play(scenarios, /*is_last=*/true);
+    std::vector<Sighting> seen = play(scenarios, Stage::kFailures);
     if (seen[0].fingerprint != healthy_.fingerprint)
       return stop(
           "two runs differ, so failures could not be compared or replayed; the service may "
           "read a file that changes meanwhile, or one in /proc");
+    wait_for_late_recoveries(failures, std::span(seen).subspan(first));
     unsteady_ = forget_unsteady(seen, healthy_);
     note_insight(is_doubtful ? &seen[1] : nullptr);
     review_.rows.push_back({.id = "no-failure",
@@ -76,18 +104,31 @@ class Examination {
       add_row(failure, rest.first(failure.scenarios.size()));
       rest = rest.subspan(failure.scenarios.size());
     }
-    if (!service_.others.empty()) review_.untested.emplace_back("failures of the other programs");
-    review_.untested.emplace_back("load, power losses, the order and the contents of results");
   }
 
- private:
-  std::vector<Sighting> play(const std::vector<std::string>& scenarios, bool is_last = false) {
+  // A service that refuses its last input may only need more time, so such a run is replaced.
+  void wait_for_late_recoveries(std::vector<ServiceFailure>& failures, std::span<Sighting> seen) {
+    std::vector<std::string> scenarios;
+    std::vector<Sighting*> replaced;
+    auto next = seen.begin();
+    for (ServiceFailure& failure : failures)
+      for (auto& [where, scenario] : failure.scenarios)
+        if (Sighting& own = *next++; outcome_of(own, healthy_, review_.insight, 0).refuses_last) {
+          scenarios.push_back(scenario = with_slow_end(scenario));
+          replaced.push_back(&own);
+        }
+    std::vector<Sighting> again = play(scenarios, Stage::kFailures);
+    for (size_t i = 0; i < again.size(); ++i) *replaced[i] = std::move(again[i]);
+  }
+
+  std::vector<Sighting> play(const std::vector<std::string>& scenarios, Stage stage) {
     const size_t before = std::exchange(played_, played_ + scenarios.size());
+    const bool is_trial = stage == Stage::kLearning;
     std::vector<Sighting> all;
     for (const Result<std::string>& played : play_each(
              scenarios.size(), jobs_,
-             [&](size_t i) { return encoded(sight(service_, scenarios[i])); },
-             [&](size_t done) { progress_(before + done, is_last ? played_ : 0); }))
+             [&](size_t i) { return encoded(sight(service_, scenarios[i], is_trial)); },
+             [&](size_t done) { progress_.on_runs(before + done, is_trial ? 0 : played_); }))
       all.push_back(played ? decoded_sighting(*played) : Sighting{.error = played.error().detail});
     return all;
   }
@@ -100,58 +141,26 @@ class Examination {
          ++round) {
       review_.around = next;
       review_.healthy_scenario = healthy_scenario(service_, next);
-      healthy_ = play({review_.healthy_scenario}).front();
+      healthy_ = play({review_.healthy_scenario}, Stage::kLearning).front();
       next = adapted(service_, next, healthy_);
     }
   }
 
-  std::string why_unhealthy() const {
-    if (!healthy_.error.empty()) return healthy_.error;
-    const Surroundings& around = review_.around;
-    const Outcome outcome = outcome_of(healthy_, healthy_, Insight::kCommits, 0);
-    const std::string said = healthy_.crash.empty() ? "" : "; last output: " + healthy_.crash;
-    if (outcome.crashes > 0)
-      return fmt::format("it crashes, with {}{}", healthy_.crash,
-                         around.fed.empty() || !service_.samples.empty()
-                             ? ""
-                             : "; if it rejects the invented inputs, supply samples with --input");
-    for (const auto& [topic, samples] : service_.samples)
-      if (topic.empty() ? around.fed.empty() : !around.fed.contains(topic))
-        return fmt::format(
-            "--input is unused, because {} is fed; the service reads {}",
-            topic.empty()
-                ? "no topic"
-                : "only a topic that the service reads and no program writes, not " + topic + ",",
-            healthy_.fetched.empty() ? "nothing" + said
-                                     : fmt::format("{}", fmt::join(healthy_.fetched, ", ")));
-    if (around.reads ? healthy_.reads_ns.empty() : healthy_.last_ack_ns <= 0)
-      return fmt::format(
-          "it neither reads nor writes a record. It must use $BOOTSTRAP_SERVERS or localhost:9092, "
-          "and --topic creates topics that it does not ask for by name{}",
-          said);
-    uint64_t left = 0;
-    for (const auto& [topic, inputs] : healthy_.inputs)
-      for (const check::FollowedInput& input : inputs)
-        left += input.results.empty() ? input.open : 0;
-    if (left * 4 > outcome.inputs)
-      return fmt::format("it leaves {} of {} inputs unfinished{}", left, outcome.inputs, said);
-    for (const CheckEnd& check : healthy_.checks)
-      if (!check.has_passed)
-        return fmt::format(
-            "the check {}{}{}",
-            check.exit < 0 ? "does not end" : fmt::format("ends with exit code {}", check.exit),
-            check.output.empty() ? "" : "; last output: ", check.output);
-    return {};
+  void stop(const std::string& why) {
+    review_.errors.push_back(fmt::format("{} cannot be reviewed. Even if nothing fails, {}{}",
+                                         service_.main.name, why, clues_of(healthy_)));
   }
 
-  void stop(const std::string& why) {
-    review_.errors.push_back(
-        fmt::format("{} cannot be reviewed. Even if nothing fails, {}", service_.main.name, why));
+  void give_up_results(const std::string& why) {
+    review_.insight = Insight::kNoResults;
+    review_.unmeasured = "dropped and repeated inputs, because " + why;
+    review_.has_verdict = !service_.checks.empty();
   }
 
   scenarios::Expectation limits() const {
     if (review_.insight != Insight::kResults || !is_uniform(healthy_)) return {};
-    const check::FollowedInput& usual = healthy_.inputs.begin()->second.front();
+    const check::FollowedInput& usual = *std::ranges::find(healthy_.inputs.begin()->second, false,
+                                                           &check::FollowedInput::is_refused);
     const bool is_relay = usual.result_count() == 1 && healthy_.inputs.size() == 1;
     if (!is_relay) return {};
     scenarios::Expectation limits{.waiting_max = 0};
@@ -163,15 +172,6 @@ class Examination {
   void note_insight(const Sighting* shifted) {
     Insight& insight = review_.insight;
     const std::string remedy = service_.checks.empty() ? "; --check COMMAND can judge them" : "";
-    if (insight == Insight::kCommits)
-      review_.unmeasured =
-          fmt::format("dropped and repeated inputs, because {}{}",
-                      healthy_.written.empty() ? "the service writes no results to Kafka"
-                                               : "no result has the id or the value of an input",
-                      remedy);
-    if (insight == Insight::kCommits && service_.checks.empty() && service_.samples.empty() &&
-        !review_.around.fed.empty())
-      review_.unmeasured += "; if it rejects the invented inputs, supply samples with --input";
     if (insight == Insight::kResults && shifted != nullptr) {
       const Outcome outcome = outcome_of(*shifted, healthy_, insight, 0);
       if (!unsteady_.empty())
@@ -181,17 +181,16 @@ class Examination {
       if (outcome.dropped == 0 && outcome.repeated == 0 && outcome.waiting == 0 &&
           has_results(healthy_))
         return;
-      insight = Insight::kCommits;
-      review_.unmeasured =
-          "dropped and repeated inputs, because the results depend on when the inputs arrive" +
-          remedy;
+      give_up_results("the results depend on when the inputs arrive" + remedy);
     }
     if (insight != Insight::kOwnRecords) return;
     const auto ids = [&](const Sighting& seen) {
       return seen.own_records | std::views::take(healthy_.own_records.size() * 3 / 4 + 1) |
              std::views::transform(&check::FollowedInput::digest);
     };
-    if (!outcome_of(healthy_, healthy_, insight, 0).dropped)
+    const bool has_ids = outcome_of(healthy_, healthy_, insight, 0).dropped.has_value();
+    review_.has_verdict = has_ids || !service_.checks.empty();
+    if (!has_ids)
       review_.unmeasured =
           "dropped and repeated records, because several records have the same id or value" +
           remedy;
@@ -205,11 +204,20 @@ class Examination {
 
   void add_row(const ServiceFailure& failure, std::span<const Sighting> seen) {
     std::vector<ServiceRow> runs;
+    bool is_unknown = false;
     for (size_t i = 0; i < seen.size(); ++i) {
       if (!seen[i].error.empty())
         return review_.errors.push_back(
             fmt::format("cannot simulate that {}: {}", failure.text, seen[i].error));
       if (!seen[i].was_struck) continue;
+      if (!seen[i].list_error.empty()) {
+        const std::string& where = failure.scenarios[i].first;
+        review_.errors.push_back(fmt::format("If {}{}{}, the results are unknown: --results {}",
+                                             failure.text, where.empty() ? "" : " ", where,
+                                             seen[i].list_error));
+        is_unknown = true;
+        continue;
+      }
       const Outcome outcome = outcome_of(seen[i], healthy_, review_.insight, failure.end_ns);
       runs.push_back({.id = failure.id,
                       .text = failure.text,
@@ -220,6 +228,8 @@ class Examination {
                                  has_failed_check(outcome) ||
                                  (outcome.repeated > 0 && review_.forbids_repeats())});
     }
+    if (is_unknown && std::ranges::none_of(runs, &ServiceRow::is_weak))
+      return review_.untested.push_back(failure.id + ": --results has failed");
     if (runs.empty())
       return review_.untested.push_back(
           fmt::format("{}: {}", failure.id,
@@ -232,15 +242,14 @@ class Examination {
   const Service& service_;
   Sighting& healthy_;
   const size_t jobs_;
-  const std::function<void(size_t, size_t)>& progress_;
+  const ServiceProgress& progress_;
   size_t played_ = 0;
   std::set<std::string> unsteady_;
 };
 
 }  // namespace
 
-ServiceReview review_service(Service service, size_t jobs,
-                             const std::function<void(size_t, size_t)>& progress) {
+ServiceReview review_service(Service service, size_t jobs, const ServiceProgress& progress) {
   ServiceReview review{.service = std::move(service)};
   Examination(review, jobs, progress).run();
   return review;

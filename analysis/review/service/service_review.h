@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reviews a service: learns its habits from runs without faults, then plays each failure of the
+// Reviews a service: learns its habits from runs without faults, then simulates each failure of the
 // list with the same inputs.
 #pragma once
 
@@ -31,14 +31,18 @@ struct ServiceReview {
   Sighting healthy{};
   Insight insight = Insight::kResults;
   std::string unmeasured{};  // what the table lacks, and why
+  bool has_verdict = true;   // false: neither results nor a check can show dropped inputs
   std::string healthy_scenario{};
   std::vector<ServiceRow> rows{};  // the first has no failure; none if that run does not work
   std::vector<std::string> untested{};
   std::vector<std::string> errors{};
 };
 
-// `progress` receives the runs that are done, and their total; 0 while that is unknown.
-ServiceReview review_service(Service service, size_t jobs,
-                             const std::function<void(size_t, size_t)>& progress);
+struct ServiceProgress {
+  std::function<void(size_t done, size_t total)> on_runs;  // the total is 0 while it is unknown
+  std::function<void(const std::string&)> on_warning;
+};
+
+ServiceReview review_service(Service service, size_t jobs, const ServiceProgress& progress);
 
 }  // namespace faultline::review

@@ -16,7 +16,7 @@ std::string names(const std::set<std::string>& all) {
 }
 
 std::string noun_of(const ServiceReview& review) {
-  return review.around.reads ? "inputs" : "records";
+  return review.around.has_inputs ? "inputs" : "records";
 }
 
 std::string habits_text(const ServiceReview& review) {
@@ -24,17 +24,35 @@ std::string habits_text(const ServiceReview& review) {
   std::vector<std::string> parts;
   std::set<std::string> inputs;
   for (const auto& [topic, each] : seen.inputs) inputs.insert(topic);
+  if (!review.service.send.empty()) inputs = seen.fetched;
   if (!inputs.empty())
     parts.push_back(
         fmt::format("reads {} {}", names(inputs),
                     seen.groups.empty() ? "without a group" : "in group " + names(seen.groups)));
-  if (seen.session_ms > 0)
+  if (seen.session_ms > 0 && !parts.empty())
     parts.back() += " with a session of " + check::length_text(seen.session_ms * 1'000'000);
   if (!seen.written.empty())
     parts.push_back("writes " + names(seen.written) +
                     (seen.has_transactions ? " in transactions" : ""));
+  if (!review.around.broker_addresses.empty())
+    parts.push_back("finds the brokers at " + names(review.around.broker_addresses));
   if (!seen.libraries.empty()) parts.push_back("uses " + names(seen.libraries));
   return fmt::format("{} {}", review.service.main.name, fmt::join(parts, "; "));
+}
+
+std::string places_of_results(const std::set<std::string>& topics) {
+  std::vector<std::string> places;
+  for (const std::string& topic : topics)
+    places.push_back(topic == check::kListed ? "the list of --results" : topic);
+  return check::list_text(places);
+}
+
+uint64_t without_results(const Sighting& seen) {
+  uint64_t count = 0;
+  for (const auto& [topic, inputs] : seen.inputs)
+    for (const check::FollowedInput& input : inputs)
+      count += input.results.empty() && !input.is_refused ? input.copies : 0;
+  return count;
 }
 
 std::string check_text(const CheckEnd& check) {
@@ -53,17 +71,25 @@ Lines headline_of(const ServiceReview& review) {
   Lines lines{{label, weak == 0 ? fmt::format("no weakness in {} failures", review.rows.size() - 1)
                                 : fmt::format("a weakness in {} of {} failures", weak,
                                               review.rows.size() - 1)}};
+  if (weak == 0 && !review.errors.empty())
+    lines[0].second = review.has_verdict ? "some failures were not measured"
+                                         : "it recovers, but it may drop inputs";
   if (!review.unmeasured.empty()) lines.emplace_back("  but", "not measured: " + review.unmeasured);
+  if (const uint64_t count = without_results(review.healthy);
+      count > 0 && review.insight == Insight::kResults)
+    lines.emplace_back(
+        "  but",
+        fmt::format("{} of {} inputs have no result even if nothing fails, and count as filtered",
+                    count, review.rows[0].outcome.inputs));
   lines.emplace_back("  service", habits_text(review));
+  if (!review.healthy.needs.empty())
+    lines.emplace_back("  warning", review.healthy.needs.substr(2));
   return lines;
 }
 
 std::vector<std::vector<std::string>> table_of(const ServiceReview& review) {
   const auto any = [&](const auto& has) {
     return std::ranges::any_of(review.rows, has, &ServiceRow::outcome);
-  };
-  const auto measured = [](std::optional<uint64_t> count) {
-    return count ? std::to_string(*count) : "not measured";
   };
   std::vector<std::vector<std::string>> table(review.rows.size() + 1);
   const auto add = [&](std::string title, const auto& cell) {
@@ -73,12 +99,16 @@ std::vector<std::vector<std::string>> table_of(const ServiceReview& review) {
   };
   using Row = const ServiceRow&;
   add("failure", [](Row row, const Outcome&) { return row.text; });
-  add(noun_of(review), [](Row, const Outcome& each) { return each.inputs; });
-  add("dropped", [&](Row, const Outcome& each) { return measured(each.dropped); });
-  add("repeated", [&](Row, const Outcome& each) { return measured(each.repeated); });
+  const Outcome& healthy = review.rows[0].outcome;
+  if (healthy.inputs > 0)
+    add(noun_of(review), [](Row, const Outcome& each) { return each.inputs; });
+  if (!review.service.send.empty())
+    add("refused", [](Row, const Outcome& each) { return each.refused; });
+  if (healthy.repeated) {
+    add("dropped", [](Row, const Outcome& each) { return each.dropped.value_or(0); });
+    add("repeated", [](Row, const Outcome& each) { return each.repeated.value_or(0); });
+  }
   add("crashes", [](Row, const Outcome& each) { return each.crashes; });
-  if (review.insight == Insight::kCommits)
-    add("read again", [](Row, const Outcome& each) { return each.read_again; });
   if (any([](const Outcome& each) { return each.waiting > 0; }))
     add("waiting", [](Row, const Outcome& each) { return each.waiting; });
   if (any([](const Outcome& each) { return each.diverted > 0; }))
@@ -106,8 +136,9 @@ std::string title_of(const ServiceReview& review, const ServiceRow& row) {
   if (outcome.repeated > 0 && review.forbids_repeats())
     harms.push_back("repeats " + share(outcome.repeated.value_or(0)));
   if (outcome.is_stuck)
-    harms.push_back("never recovers" + (outcome.waiting > 0
-                                            ? ", and leaves " + share(outcome.waiting) + " waiting"
+    harms.push_back("never recovers" +
+                    (outcome.waiting > 0    ? ", and leaves " + share(outcome.waiting) + " waiting"
+                     : outcome.refuses_last ? ", and still refuses inputs after six minutes"
                                             : ""));
   if (!std::ranges::all_of(outcome.checks, &CheckEnd::has_passed))
     harms.emplace_back("fails its check");
@@ -117,12 +148,18 @@ std::string title_of(const ServiceReview& review, const ServiceRow& row) {
 
 Lines details_of(const ServiceReview& review, const ServiceRow& row) {
   Lines lines;
+  const Story& story = row.outcome.story;
+  if (!story.input.empty()) lines.emplace_back("input", story.input);
+  for (const StoryStep& step : story.steps)
+    lines.emplace_back(fmt::format("{:.3f} s", static_cast<double>(step.time_ns) / 1e9), step.text);
+  if (!row.outcome.lacking.empty())
+    lines.emplace_back("missing", "results in " + places_of_results(row.outcome.lacking));
+  else if (row.outcome.dropped > 0 && !review.around.has_inputs)
+    lines.emplace_back("missing", "records in " + names(row.outcome.topics));
   if (row.outcome.repeated > 0 && review.forbids_repeats())
     lines.emplace_back("repeats", review.healthy.has_transactions
                                       ? "count because the service uses transactions"
                                       : "count because of --exactly-once");
-  if (!row.outcome.lacking.empty())
-    lines.emplace_back("missing", "results in " + names(row.outcome.lacking));
   if (row.outcome.crashes > 0) lines.emplace_back("crash", row.outcome.crash);
   for (const CheckEnd& check : row.outcome.checks)
     if (!check.has_passed)
@@ -136,7 +173,8 @@ Lines details_of(const ServiceReview& review, const ServiceRow& row) {
 
 std::vector<std::string> assumptions_of(const ServiceReview& review) {
   std::vector<std::string> all{
-      "three brokers, and topics with three partitions, three replicas and two in sync",
+      "three brokers, and topics with three partitions, replication factor 3 and "
+      "min.insync.replicas=2",
       "a service that ends is restarted after 1 s"};
   if (!review.around.fed.empty() && review.service.samples.empty())
     all.emplace_back("inputs are JSON objects with an id and an amount (--input)");

@@ -7,7 +7,10 @@
 #include <fmt/ranges.h>
 
 #include "analysis/review/service/service.h"
+#include "analysis/review/service/trial_watch.h"
+#include "model/state/event_bus.h"
 #include "model/state/events.h"
+#include "scenarios/harness/run/application_ends.h"
 #include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 
@@ -19,11 +22,20 @@ bool is_instance(const Service& service, const std::string& name) {
   return name == service.main.name || name == service.main.name + std::string(kSecondInstance);
 }
 
+bool is_list(const Service& service, const std::string& name) {
+  return !service.results.empty() &&
+         (name == kListClient || name == std::string(kListClient).append(kSecondInstance));
+}
+
+bool is_sender(const Service& service, const std::string& name) {
+  return !service.send.empty() && (name == kEarlyClient || name == kLateClient);
+}
+
 // Reads the habits of a service from the events of its requests. Its times are those of the run.
 class Habits final : public sim::EventObserver {
  public:
   Habits(const Service& service, const scenarios::Scenario& scenario, Sighting& seen)
-      : service_(service), seen_(seen) {
+      : watch(!service.others.empty()), service_(service), seen_(seen) {
     for (const auto& [name, node] : scenarios::number_nodes(scenario)) names_[node.value] = name;
   }
 
@@ -33,10 +45,17 @@ class Habits final : public sim::EventObserver {
     const auto name = names_.find(event.header.node);
     if (name == names_.end()) return;
     name_ = &name->second;
-    take<TopicMissed, PartitionDecided, FaultInjected, ProgramEnded, SendInvoked>(event);
+    take<TopicMissed, PartitionDecided, FaultInjected, ProgramEnded, SendInvoked, AddressUsed,
+         RequestUnsupported, RequestWritten, InputOffered, InputAnswered, ResultsListed>(event);
     if (is_instance(service_, *name_))
       take<GroupJoining, GroupEntering, GroupAssigned, PositionReset, Polled, CommitSent,
-           TransactionBegun, SendAcked>(event);
+           TransactionBegun, SendAcked, LinePrinted>(event);
+    const bool is_other = std::ranges::count(service_.others, *name_, &Program::name) > 0;
+    if (*name_ == kEarlyClient || *name_ == kLateClient)
+      tell<InputAnswered, IdsFound, SendInvoked, SendAcked, SendFailed>(event);
+    else if (is_other || is_instance(service_, *name_))
+      tell<IdsFound, SendInvoked, SendAcked, SendFailed, Polled, PositionReset, CommitSent,
+           CommitAnswered>(event);
   }
 
   std::string leader() const {
@@ -44,7 +63,17 @@ class Habits final : public sim::EventObserver {
     return leader == leaders_.end() || leader->second < 0 ? "b1" : names_.at(leader->second);
   }
 
+  TrialWatch watch;
+  Stories stories;
+  std::map<std::string, bool> failed_lists;  // by client; none if its list has not come to rest
+  int32_t refusal_code = 0;
+
  private:
+  template <class... Events>
+  void tell(const sim::EventView& event) {
+    (check::deliver(event, [&](const Events& each) { stories.on({event.header, *name_}, each); }),
+     ...);
+  }
   template <class... Events>
   void take(const sim::EventView& event) {
     ((event.header.kind == Events::kType.id &&
@@ -59,13 +88,44 @@ class Habits final : public sim::EventObserver {
   void on(const history::PartitionDecided& event) {
     leaders_[{event.topic, event.partition}] = event.leader;
   }
-  void on(const history::FaultInjected&) { seen_.was_struck = true; }
+  void on(const history::FaultInjected& event) {
+    seen_.was_struck = true;
+    const char* const verb = event.what == "kill"   ? "is killed"
+                             : event.what == "stop" ? "gets SIGTERM"
+                                                    : "pauses";
+    seen_.faults.push_back({now_ns_, fmt::format("{} {}", *name_, verb)});
+  }
+  void on(const history::AddressUsed& event) {
+    if (event.outcome != event.kListens)
+      (event.outcome == event.kRefused ? seen_.unreached : seen_.reached)
+          .insert(fmt::format("{}:{}", event.host, event.port));
+    else if (*name_ == service_.main.name && seen_.ports.insert(event.port).second &&
+             !service_.send.empty())
+      seen_.ready_ns = now_ns_;
+  }
+  void on(const history::RequestUnsupported& event) { seen_.unsupported[event.api] = event.text; }
+  void on(const history::RequestWritten& event) {
+    if (is_instance(service_, *name_)) seen_.apis.insert(event.message.api);
+  }
+  void on(const history::InputOffered&) { watch.note_input(); }
+  void on(const history::InputAnswered& event) {
+    watch.note_answer(event.code == 0);
+    if (event.code == 0)
+      note_time(seen_.accepts_ns);
+    else
+      refusal_code = event.code;
+  }
+  void on(const history::ResultsListed& event) { failed_lists[*name_] = event.has_failed; }
+  void on(const history::LinePrinted& event) { watch.note(now_ns_, event); }
   void on(const history::ProgramEnded& event) {
     constexpr int kTerminated = 128 + 15;
     if (!event.reason.empty() && seen_.error.empty()) seen_.error = *name_ + ": " + event.reason;
     if (!is_instance(service_, *name_)) return;
     seen_.has_finished = event.code == 0;
-    if (event.code != 0 && event.code != kTerminated) seen_.crashes_ns.push_back(now_ns_);
+    if (event.code == 0 || event.code == kTerminated) return;
+    seen_.crashes_ns.push_back(now_ns_);
+    seen_.faults.push_back({now_ns_, fmt::format("{} ends with exit code {}", *name_, event.code)});
+    watch.note_crash();
   }
   void on(const history::SendInvoked& event) {
     if (std::ranges::count(service_.others, *name_, &Program::name) > 0)
@@ -93,6 +153,8 @@ class Habits final : public sim::EventObserver {
     if (event.records.empty()) return;
     if (seen_.reads_ns.empty()) first_read_ = {event.topic, event.partition};
     note_time(seen_.reads_ns);
+    if (!seen_.written.contains(event.topic)) watch.note_input();
+    if (!seen_.groups.empty()) watch.note(event);
   }
   void on(const history::CommitSent&) { seen_.has_commits = true; }
   void on(const history::TransactionBegun&) { seen_.has_transactions = true; }
@@ -107,61 +169,111 @@ class Habits final : public sim::EventObserver {
   TopicPartition first_read_;
 };
 
-void add_instance(check::ClientAccount& client, Sighting& seen) {
-  seen.libraries.merge(client.libraries);
-  seen.skipped += client.balance.skipped();
-  seen.read_again += client.read_again;
+void add_intakes(check::ClientAccount& client, Sighting& seen) {
   for (check::Intake& intake : client.intakes) {
     seen.is_followed |= intake.is_followed();
+    seen.is_listed |= intake.outputs.erase(std::string(check::kListed)) > 0;
     for (const auto& [topic, output] : intake.outputs)
       seen.written.insert(topic);  // by any program
     seen.delay_ns = std::max(seen.delay_ns, intake.delay_max_ns);
     if (intake.inputs > 0) seen.inputs[intake.topic] = std::move(intake.each);
   }
-  if (seen.fetched.empty()) {
+}
+
+void add_instance(check::ClientAccount& client, Sighting& seen) {
+  seen.libraries.merge(client.libraries);
+  seen.has_spoken |= client.has_spoken;
+  seen.skipped += client.balance.skipped();
+  seen.read_again += client.read_again;
+  add_intakes(client, seen);
+  if (seen.fetched.empty() && seen.accepts_ns.empty()) {
     seen.own_records = std::move(client.own_records);
     seen.delay_ns = std::max(client.latency_max_ns, client.longest_silence.length_ns);
   }
   if (!client.ends.crash.empty())
     seen.crash = fmt::format("{}: {}", client.ended_with, fmt::join(client.ends.crash, "; "));
-  if (seen.crash.empty())
-    seen.crash = client.ended_with.empty() ? client.ends.last_line : client.ended_with;
-  if (seen.reads_ns.empty() && seen.sends_ns.empty()) seen.crash += client.ends.missed;
+  if (seen.crash.empty()) seen.crash = client.ended_with;
+  if (seen.last_line.empty()) seen.last_line = client.ends.last_line;
+  if (seen.needs.empty()) seen.needs = client.ends.missed;
+}
+
+void add_account(const Service& service, const Habits& habits, check::ClientAccount& client,
+                 Sighting& seen) {
+  const check::ProgramEnds& ends = client.ends;
+  if (is_instance(service, client.name)) add_instance(client, seen);
+  if (is_sender(service, client.name)) add_intakes(client, seen);
+  if (is_sender(service, client.name) && seen.refusal.empty())
+    seen.refusal =
+        (habits.refusal_code == 0 ? "does not end"
+                                  : fmt::format("ends with exit code {}", habits.refusal_code)) +
+        (ends.last_line.empty() ? "" : ", and prints: " + ends.last_line) + ends.missed;
+  if (is_list(service, client.name)) {
+    const auto failed = habits.failed_lists.find(client.name);
+    if (const bool is_final = failed != habits.failed_lists.end(); !is_final || failed->second)
+      seen.list_error = scenarios::why_no_list(ends, is_final) + ends.missed;
+    seen.list_line = ends.last_line;
+  }
+  const auto check = std::ranges::find(service.checks, client.name, &Program::name);
+  const int64_t exit = ends.count == 0 ? -1 : ends.exit_code;
+  if (check != service.checks.end())
+    seen.checks.push_back({exit == check->exit, exit, ends.last_line});
+}
+
+void add_stories(const Stories& stories, const scenarios::RunResult& result, Sighting& seen) {
+  for (const auto& [topic, inputs] : seen.inputs)
+    for (const check::FollowedInput& input : inputs) seen.stories[input.id] = stories.of(input);
+  for (const check::FollowedInput& record : seen.own_records)
+    if (record.result_count() != 1) seen.stories[record.id] = stories.of(record);
+  if (result.failed_requests.empty()) return;
+  const scenarios::FailedRequest& first = result.failed_requests.front();
+  seen.faults.insert(
+      seen.faults.begin(),
+      {first.at.ns,
+       first.error == "lose_response"
+           ? fmt::format("the response of {} to {} is lost", first.broker, first.api)
+       : result.failed_requests.size() == 1
+           ? fmt::format("{} rejects {} with {}", first.broker, first.api, first.error)
+           : fmt::format("the brokers begin to reject {} with {}", first.api, first.error)});
 }
 
 void shift_times(int64_t begin_ns, Sighting& seen) {
   for (int64_t* time : {&seen.ready_ns, &seen.last_ack_ns, &seen.end_ns}) *time -= begin_ns;
-  for (std::vector<int64_t>* times : {&seen.reads_ns, &seen.sends_ns, &seen.crashes_ns})
+  for (auto* times : {&seen.accepts_ns, &seen.reads_ns, &seen.sends_ns, &seen.crashes_ns})
     for (int64_t& time : *times) time -= begin_ns;
   for (check::FollowedInput& record : seen.own_records) record.acked_ns -= begin_ns;
 }
 
 }  // namespace
 
-Sighting sight(const Service& service, const std::string& scenario) {
+Sighting sight(const Service& service, const std::string& scenario, bool is_trial) {
   scenarios::ParseOutcome parsed = scenarios::parse_scenario(scenario, "scenario");
   for (const scenarios::Diagnostic& each : parsed.diagnostics)
     if (each.severity == scenarios::Severity::kError)
       return {.error = each.path + ": " + each.message};
   parsed.scenario.host = service.host;
+  if (is_trial) parsed.scenario.computing_seconds_max = 10;
   Sighting seen;
   Habits habits(service, parsed.scenario, seen);
-  scenarios::RunResult result =
-      run_scenario(parsed.scenario, {.observer = &habits, .keep_choices = false});
-  if (seen.error.empty()) seen.error = result.stopped_because;
+  scenarios::RunOptions options{.observer = &habits, .keep_choices = false};
+  if (is_trial)
+    options.goes_on = [&](const scenarios::RunProgress&) {
+      return seen.error.empty() && !habits.watch.is_over();
+    };
+  scenarios::RunResult result = run_scenario(parsed.scenario, options);
+  seen.is_cut_short = is_trial && habits.watch.is_over();
+  seen.spin = habits.watch.spin();
+  if (seen.error.empty() && !seen.is_cut_short) seen.error = result.stopped_because;
   seen.fingerprint = result.recorder->fingerprint().to_string();
   if (!parsed.scenario.errors.empty()) seen.was_struck = !result.failed_requests.empty();
   seen.leader = habits.leader();
   seen.end_ns = result.simulated.ns;
+  std::erase_if(seen.unreached,
+                [&](const std::string& each) { return seen.reached.contains(each); });
   for (const scenarios::PassedPlace& each : result.places)
     if (each.client == service.main.name) seen.places[each.place] = each.middle.ns;
-  for (check::ClientAccount& client : result.report.account) {
-    if (is_instance(service, client.name)) add_instance(client, seen);
-    const auto check = std::ranges::find(service.checks, client.name, &Program::name);
-    const int64_t exit = client.ends.count == 0 ? -1 : client.ends.exit_code;
-    if (check != service.checks.end())
-      seen.checks.push_back({exit == check->exit, exit, client.ends.last_line});
-  }
+  for (check::ClientAccount& client : result.report.account)
+    add_account(service, habits, client, seen);
+  add_stories(habits.stories, result, seen);
   shift_times(result.begin.ns, seen);
   return seen;
 }

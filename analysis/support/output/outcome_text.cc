@@ -164,9 +164,17 @@ OutcomeLines outcome_of(const check::CheckReport& report) {
   lines.push_back(promises_line(report));
   if (report.has_harm() || has_warning) withhold_praise(lines);
   std::ranges::move(remarks_on(report), std::back_inserter(lines));
+  // Commands that offer inputs or list results need no Kafka, and neither does their database.
+  const bool has_commands = std::ranges::any_of(report.account, [](const auto& client) {
+    return std::ranges::any_of(client.intakes, [](const check::Intake& each) {
+      return each.topic.empty() || each.outputs.contains(std::string(check::kListed));
+    });
+  });
   std::vector<std::string> idle;
   for (const check::ClientAccount& client : report.account)
-    if (client.acked == 0 && client.read == 0) idle.push_back(client.name);
+    if (client.acked == 0 && client.read == 0 &&
+        (client.has_spoken || !has_commands || client.type != check::ClientType::kApplication))
+      idle.push_back(client.name);
   if (!idle.empty() && report.verdict == check::Verdict::kHeld) lines.push_back(idle_line(idle));
   return lines;
 }

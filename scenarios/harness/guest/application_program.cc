@@ -10,6 +10,7 @@
 #include "broker/history/clients.h"
 #include "scenarios/harness/guest/effect_watcher.h"
 #include "scenarios/harness/guest/folder_disk.h"
+#include "scenarios/harness/guest/program_needs.h"
 #include "scenarios/harness/guest/wire_commits.h"
 #include "scenarios/harness/guest/wire_connect.h"
 #include "scenarios/harness/guest/wire_group.h"
@@ -35,9 +36,9 @@ bool is_driver(const Client& client) { return client.type != ClientType::kApplic
 
 // Returns whether the program may start, or restart, after the end of the workload.
 bool outlives_workload(const Client& client) {
-  return is_driver(client)
-             ? client.type != ClientType::kProducer
-             : client.is_service || client.is_at_end || client.worker != WorkerKind::kNone;
+  return is_driver(client) ? client.type != ClientType::kProducer
+                           : client.is_service || client.is_at_end || client.inputs > 0 ||
+                                 client.worker != WorkerKind::kNone;
 }
 
 Duration delivery_timeout_of(const Client& client) {
@@ -69,7 +70,9 @@ struct ClusterTraffic {
   ClusterTraffic(Env& env, const Client& client, ApplicationLife& life, const RunSignals& signals,
                  bool is_far)
       : hosts(hosts_of(is_far ? life.far_cluster : life.cluster)),
-        names(&env.probe, signals.writers, is_far ? kFarClients : 0),
+        names(
+            &env.probe, [&signals] { return IssuedIds{signals.writers, signals.samples_sent}; },
+            is_far ? kFarClients : 0),
         requests(env.probe, is_far ? kFarClients : 0, names, hosts),
         transactions(env.probe, names),
         sends(env.probe, env.clock, names, is_far ? life.sent_far : life.sent,
@@ -79,9 +82,9 @@ struct ClusterTraffic {
         reads(env.probe, names),
         connect(env.probe, names) {}
 
-  std::vector<WireListener*> listeners(WireListener* effects) {
+  std::vector<WireListener*> listeners(WireListener* effects, WireListener* needs) {
     std::vector<WireListener*> all{&names,  &requests, effects, &transactions, &sends,
-                                   &groups, &commits,  &reads,  &connect};
+                                   &groups, &commits,  &reads,  &connect,      needs};
     std::erase(all, nullptr);
     return all;
   }
@@ -113,7 +116,8 @@ class ApplicationObserver final : public guest::GuestObserver {
  public:
   ApplicationObserver(Env& env, const Client& client, const guest::Options& options,
                       ApplicationLife& life, RunSignals& signals, const WorkingTime& time)
-      : probe_(env.probe),
+      : env_(env),
+        probe_(env.probe),
         time_(time),
         client_(client),
         life_(life),
@@ -121,11 +125,13 @@ class ApplicationObserver final : public guest::GuestObserver {
         near_(env, client, life, signals, /*is_far=*/false),
         far_(env, client, life, signals, /*is_far=*/true),
         effects_(*signals.places, options, life.node, near_.hosts, near_.names),
-        tap_(near_.listeners(&effects_)),
-        far_tap_(far_.listeners(nullptr)) {}
+        needs_(env.probe, signals.security == nullptr, life.cluster->has_own_brokers()),
+        tap_(near_.listeners(&effects_, &needs_)),
+        far_tap_(far_.listeners(nullptr, nullptr)) {}
 
   void sent(const guest::Connection& connection, std::string_view bytes) override {
     const std::string host = effects_.host_at(connection);
+    if (near_.node_at(host) > 0) needs_.sent_to_broker(connection, host, bytes);
     if (near_.node_at(host) > 0)
       tap_.sent(connection.number, bytes, near_.node_at(host));
     else if (far_.node_at(host) > 0)
@@ -140,6 +146,15 @@ class ApplicationObserver final : public guest::GuestObserver {
     if (near_.node_at(host) > 0) tap_.received(connection.number, bytes);
     if (far_.node_at(host) > 0) far_tap_.received(connection.number, bytes);
     effects_.received(connection);
+    if (!connection.meant_host.empty())
+      needs_.note_address(connection.meant_host, connection.peer_port,
+                          history::AddressUsed::kAnswered);
+  }
+  void listens(uint16_t port) override {
+    if (is_users()) needs_.note_address("localhost", port, history::AddressUsed::kListens);
+  }
+  void unreachable(const std::string& host, uint16_t port) override {
+    if (is_users()) needs_.note_address(host, port, history::AddressUsed::kRefused);
   }
   void disconnected(const guest::Connection& connection, bool is_by_guest) override {
     if (is_killed_) return;
@@ -157,6 +172,7 @@ class ApplicationObserver final : public guest::GuestObserver {
   bool ended(int exit_code) override {
     tap_.end();
     far_tap_.end();
+    if (!client_.results_of.empty() && !life_.list.end(env_, exit_code, signals_)) return true;
     const bool is_stopped_by_fault = time_.is_over() && !time_.is_due();
     life_.has_ended =
         (exit_code == 0 && !client_.is_service && !is_stopped_by_fault) || life_.has_to_end;
@@ -165,6 +181,7 @@ class ApplicationObserver final : public guest::GuestObserver {
         is_driver(client_) && !time_.is_due() && (exit_code == 0 || exit_code == kTerminated);
     if (is_driver(client_)) life_.has_ended = !is_interrupted;
     if (client_.worker != WorkerKind::kNone) life_.has_ended = time_.is_due() || life_.has_to_end;
+    if (client_.inputs > 0 || !client_.results_of.empty()) life_.has_ended = true;
     if (!is_interrupted) signals_.producers_running.erase(client_.id);
     if (life_.has_ended || is_interrupted)
       emit(probe_, kProgram,
@@ -175,6 +192,9 @@ class ApplicationObserver final : public guest::GuestObserver {
   }
 
  private:
+  bool is_users() const { return !client_.command.empty(); }
+
+  Env& env_;
   Probe& probe_;
   const WorkingTime& time_;
   const Client& client_;
@@ -183,6 +203,7 @@ class ApplicationObserver final : public guest::GuestObserver {
   ClusterTraffic near_;
   ClusterTraffic far_;
   EffectWatcher effects_;
+  ProgramNeeds needs_;
   WireTap tap_;
   WireTap far_tap_;
   std::set<std::string> other_kafkas_;  // hosts
@@ -208,6 +229,18 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
       options.on_printed = [&env, &client](std::string_view text) {
         note_work(env.probe, client, text);
       };
+    if (client.inputs > 0)
+      options.on_output = [&env, &signals](std::string_view line) {
+        note_offer(env.probe, line, signals);
+        return false;
+      };
+    if (!client.results_of.empty()) {
+      options.on_printed = [&life](std::string_view text) { life.list.note_printed(text); };
+      options.on_output = [&life](std::string_view text) {
+        life.list.add_output(text);
+        return true;
+      };
+    }
     auto observer =
         std::make_unique<ApplicationObserver>(env, client, options, life, signals, time_);
     observer_ = observer.get();
@@ -218,13 +251,17 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
   ApplicationProgram& operator=(const ApplicationProgram&) = delete;
 
   Task<void> run() override {
-    const Result<void> slept = co_await time_.sleep_until(time_.start());
+    const Result<void> slept =
+        co_await time_.sleep_until(std::max(time_.start(), life_.list.next()));
     if (!slept) co_return;
     if (is_driver(client_) && time_.is_due()) {  // its time ended while it was down
       signals_.producers_running.erase(client_.id);
       time_.note_stop(kProgram);
     }
+    if (client_.inputs > 0 && life_.has_ended) signals_.producers_running.erase(client_.id);
     if (life_.has_ended || time_.is_over()) co_return co_await time_.rest();
+    life_.has_ended = client_.inputs > 0;  // no id is offered twice
+    if (life_.before_start) life_.before_start();
     time_.note_start(kProgram, "application");
     if (life_.files) scope_.spawn(run_write_back());
     if (has_stop_) scope_.spawn(stop_in_time());
@@ -258,7 +295,7 @@ class ApplicationProgram final : public sim::Program, private FolderDisk {
     guest_->request_stop();
   }
 
-  const ApplicationLife& life_;
+  ApplicationLife& life_;
   WorkingTime time_;
   const bool has_stop_;
   Env& env_;

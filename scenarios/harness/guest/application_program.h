@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "scenarios/harness/guest/folder_faults.h"
+#include "scenarios/harness/guest/ledger_ends.h"
 #include "scenarios/harness/guest/wire_sends.h"
 #include "scenarios/harness/run/client_programs.h"
 #include "sim/guest/calls/options.h"
@@ -19,6 +20,8 @@ struct ApplicationLife {
   bool has_ended = false;   // permanently: a restarted machine does not run it again
   SentContents sent{};
   SentContents sent_far{};  // to the other site
+  ResultList list{};
+  std::function<void()> before_start{};  // may be empty
   NodeId node;
   const Cluster* cluster = nullptr;
   const Cluster* far_cluster = nullptr;  // of the other site, if there is one

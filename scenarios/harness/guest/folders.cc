@@ -68,6 +68,21 @@ std::string for_user(const std::string& path) {
   return path.starts_with(work) ? path.substr(work.size()) : path;
 }
 
+// Leaves out sockets and pipes, at which fs::copy() would stop.
+void copy_tree(const fs::path& from, const fs::path& to) {
+  std::error_code ignored;
+  const auto copy = [&](const fs::path& source, const fs::path& target) {
+    const fs::file_status status = fs::symlink_status(source, ignored);
+    if (fs::is_symlink(status)) fs::copy_symlink(source, target, ignored);
+    if (fs::is_regular_file(status)) fs::copy_file(source, target, ignored);
+    return fs::is_directory(status) && fs::create_directory(target, source, ignored);
+  };
+  if (!copy(from, to)) return;
+  for (fs::recursive_directory_iterator each(from, ignored), end; each != end;
+       each.increment(ignored))
+    copy(each->path(), to / each->path().lexically_relative(from));
+}
+
 }  // namespace
 
 Folders::Folders(const Scenario& whole, Folders* first)
@@ -102,6 +117,22 @@ Result<Folders::Own> Folders::of(const std::string& client) {
   for (const fs::directory_entry& entry : fs::directory_iterator(fs::current_path(error), error))
     fs::create_symlink(entry.path(), fs::path(own.work) / entry.path().filename(), error);
   return own;
+}
+
+// The simulation stands still meanwhile, so a database is copied as after a crash.
+void Folders::copy_into(const std::string& client, const std::vector<std::string>& others) {
+  std::error_code ignored;
+  fs::remove_all(path_of(client), ignored);
+  if (!of(client)) return;
+  for (const std::string& other : others)
+    for (const char* folder : {"", "/work"})
+      for (const auto& entry : fs::directory_iterator(path_of(other) + folder, ignored))
+        if (const fs::path to = fs::path(path_of(client) + folder) / entry.path().filename();
+            !fs::exists(fs::symlink_status(to, ignored)) ||
+            (fs::is_symlink(to, ignored) && !entry.is_symlink(ignored))) {
+          fs::remove(to, ignored);
+          copy_tree(entry.path(), to);
+        }
 }
 
 std::string Folders::beside(const std::string& name) const {

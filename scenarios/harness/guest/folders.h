@@ -31,6 +31,9 @@ class Folders {
   };
   // Creates the directories on the first call for a client. A restarted client finds what it wrote.
   Result<Own> of(const std::string& client);
+  // Empties the directories of `client`, and copies into them what the `others` have created in
+  // theirs. If several have one name, the first counts.
+  void copy_into(const std::string& client, const std::vector<std::string>& others);
   // Creates a further directory of that name beside those of the clients. Returns its real path.
   std::string beside(const std::string& name) const;
   // In real time. Everything in these directories, and whatever else the run changes, is newer.

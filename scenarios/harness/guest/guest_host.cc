@@ -114,6 +114,34 @@ std::vector<std::string> log_levels_of(const Scenario& scenario) {
           "state.change.logger=INFO"};
 }
 
+// Returns the applications that work during the run. The one whose results `client` lists is first.
+std::vector<std::string> other_programs(const Scenario& scenario, const Client& client) {
+  std::vector<std::string> names;
+  for (const Client& each : scenario.clients)
+    if (!each.command.empty() && each.id != client.id && !each.is_at_end && each.inputs == 0)
+      names.insert(each.id == client.results_of ? names.begin() : names.end(), each.id);
+  return names;
+}
+
+// Compose files usually map the brokers to ports such as 9093, 19092 or 29092.
+guest::Forwarding forwarding_of(const Scenario& scenario, const Client& client) {
+  guest::Forwarding forwarding;
+  forwarding.ports = {forwarding.server_port = kBrokerPort};
+  for (const Broker& broker : scenario.cluster.brokers) forwarding.servers.push_back(broker.id);
+  if (client.command.empty()) return forwarding;
+  for (int first = kBrokerPort; first < UINT16_MAX; first += 10'000)
+    for (int port = first; port < first + 8; ++port)
+      forwarding.ports.insert(static_cast<uint16_t>(port));
+  forwarding.addresses.insert(client.broker_addresses.begin(), client.broker_addresses.end());
+  if (client.shares_ports) forwarding.neighbours = other_programs(scenario, client);
+  // Applications with one command are instances of one service, and each has its own list.
+  const auto listed = std::ranges::find(scenario.clients, client.results_of, &Client::id);
+  for (const Client& each : scenario.clients)
+    if (listed != scenario.clients.end() && each.command == listed->command)
+      forwarding.instead[each.id] = listed->id;
+  return forwarding;
+}
+
 std::string driver_name(const Client& client) {
   return std::string(kDriverOf) + library_with_folder(client);
 }
@@ -169,9 +197,12 @@ class RunningGuests final : public RunningApplications {
     }
     options.overlay = folders_.overlay();
     options.inodes = &inodes_;
-    options.forwarded_port = kBrokerPort;
-    for (const Broker& broker : scenario_.cluster.brokers)
-      options.forwarded_to.push_back(broker.id);
+    options.resolves_all_names = !client.command.empty();
+    options.forwarding = forwarding_of(scenario_, client);
+    if (!client.results_of.empty())
+      lives_.at(client.id).before_start = [this, &client] {
+        folders_.copy_into(client.id, other_programs(scenario_, client));
+      };
     return make_application_program(env, client, std::move(options), lives_.at(client.id),
                                     signals_);
   }
@@ -272,7 +303,11 @@ class RunningGuests final : public RunningApplications {
   guest::Options client_options(const Client& client) {
     if (client.worker != WorkerKind::kNone) return worker_options(with_addresses(whole_, client));
     if (client.type == ClientType::kApplication)
-      return options_for(client.id, {"/bin/sh", "-c", client.command});
+      return options_for(
+          client.id,
+          {"/bin/sh", "-c",
+           client.inputs == 0 ? client.command
+                              : offering_script(client, signals_.first_inputs.at(client.id))});
     const Result<BrokerSoftware> driver = find_(driver_name(client));
     ASSERT(driver.has_value());  // a run does not begin if a library is missing
     std::vector<std::string> words = driver->words;
@@ -291,6 +326,7 @@ class RunningGuests final : public RunningApplications {
     options.command = {.words = std::move(words),
                        .environment = environment_,
                        .folder = own ? own->work : std::string()};
+    options.command.computing_seconds_max = whole_.computing_seconds_max;
     options.is_interrupted = is_interrupted_;
     options.describe_copy_failure = [this, name](const guest::Copies::Failure& failure) {
       return copy_failure_text(name, failure, whole_.files.copy_limit);

@@ -2,10 +2,14 @@
 #include "scenarios/harness/guest/record_ids.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
+#include <cmath>
+#include <optional>
 
-#include "broker/base/hash.h"
 #include "broker/client/record_identity.h"
 #include "broker/history/results.h"
+#include "scenarios/harness/schema/samples.h"
 #include "scenarios/harness/schema/scenario.h"
 
 namespace faultline::scenarios {
@@ -17,11 +21,6 @@ constexpr std::string_view kOfNames =
 constexpr size_t kIdMax = 200;
 
 char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-
-uint64_t hash_of_id(std::string id) {
-  std::ranges::transform(id, id.begin(), lower);
-  return hash64(as_bytes(id));
-}
 
 // Removes the characters in `set` from the start of `text`, and returns them.
 std::string_view take(std::string_view& text, std::string_view set) {
@@ -45,15 +44,25 @@ void add_simulated(std::string_view text, std::span<const std::string> writers,
   }
 }
 
-// Only the first million samples have this prefix. Later ones are found as JSON fields or copies.
-void add_samples(std::string_view text, std::vector<uint64_t>& ids) {
-  const std::string first = std::to_string(kFirstSampleId);
-  const std::string prefix = first.substr(0, 4);
-  for (size_t at = text.find(prefix); at != text.npos; at = text.find(prefix, at + 1)) {
-    const std::string_view id = text.substr(at, first.size());
-    if (id.size() == first.size() && id.find_first_not_of(kDigits) == id.npos)
-      ids.push_back(hash_of_id(std::string(id)));
+// Returns the numbers that may be encoded at the start of `bytes`; 0 where they do not fit.
+std::array<uint64_t, 6> numbers_at(std::string_view bytes) {
+  constexpr size_t kVarintBytes = 5;
+  uint64_t little = 0;
+  uint64_t varint = 0;
+  for (size_t i = 0; i < std::min<size_t>(bytes.size(), 8); ++i) {
+    const uint64_t byte = static_cast<uint8_t>(bytes[i]);
+    little |= byte << 8 * i;
+    if (i < kVarintBytes) varint |= (byte & 0x7f) << 7 * i;
   }
+  if ((little & 0x80'8080'8080) != 0x8080'8080) varint = 0;
+  const auto whole = [&](uint64_t bits) {
+    const auto number = std::bit_cast<double>(bits);
+    const bool fits = bytes.size() >= 8 && number > 0 && number < 4e9;
+    return fits && number == std::floor(number) ? static_cast<uint64_t>(number) : 0;
+  };
+  const auto word = static_cast<uint32_t>(bytes.size() < 4 ? 0 : little);
+  return {word,          std::byteswap(word),         varint, varint % 2 == 0 ? varint / 2 : 0,
+          whole(little), whole(std::byteswap(little))};
 }
 
 // JSON may be nested in a string, with escaped quotes. A number identifies a record only together
@@ -93,30 +102,56 @@ void add_uuids(std::string_view text, std::vector<uint64_t>& ids) {
 
 }  // namespace
 
-std::vector<uint64_t> ids_in(std::string_view text, std::span<const std::string> writers) {
+// Only the first million samples have the same first digits. Later ones are found as JSON fields or
+// copies.
+std::vector<int64_t> samples_in(std::string_view bytes, int64_t issued) {
+  std::vector<int64_t> numbers;
+  const std::string first = std::to_string(kFirstSampleId);
+  const std::string prefix = first.substr(0, 4);
+  for (size_t at = bytes.find(prefix); at != bytes.npos; at = bytes.find(prefix, at + 1)) {
+    const std::string id(bytes.substr(at, first.size()));
+    if (id.size() == first.size() && id.find_first_not_of(kDigits) == id.npos)
+      numbers.push_back(std::stoll(id));
+  }
+  // Other bytes would too often look like one of very many samples.
+  constexpr int64_t kBinaryMax = 10'000;
+  const auto count = static_cast<uint64_t>(std::min(issued, kBinaryMax));
+  for (; count > 0 && !bytes.empty(); bytes.remove_prefix(1))
+    for (const uint64_t number : numbers_at(bytes))
+      if (number - kFirstSampleId < count) numbers.push_back(static_cast<int64_t>(number));
+  return numbers;
+}
+
+std::vector<uint64_t> ids_in(std::string_view text, const IssuedIds& issued) {
   std::vector<uint64_t> ids;
-  add_simulated(text, writers, ids);
-  add_samples(text, ids);
+  add_simulated(text, issued.writers, ids);
+  for (const int64_t number : samples_in(text, issued.samples))
+    ids.push_back(hash_of_id(std::to_string(number)));
   add_fields(text, ids);
   add_uuids(text, ids);
   return ids;
 }
 
 void note_ids(Probe& probe, uint64_t client, const wire::RecordView& record, bool is_sent,
-              std::span<const std::string> writers) {
+              const IssuedIds& issued) {
   history::IdsFound found{.digest = client::digest_on_wire(record), .ids = {}, .is_sent = is_sent};
-  const auto search = [&](const std::optional<Bytes>& bytes) {
+  bool has_sample = is_sent || issued.samples == 0;
+  const auto search = [&](const std::optional<Bytes>& bytes, bool is_header) {
     if (!bytes) return;
-    for (const uint64_t id :
-         ids_in({reinterpret_cast<const char*>(bytes->data()), bytes->size()}, writers))
+    const std::string_view text(reinterpret_cast<const char*>(bytes->data()), bytes->size());
+    if (!has_sample)
+      if (const std::vector<int64_t> samples = samples_in(text, issued.samples); !samples.empty()) {
+        has_sample = true;
+        found.ids = {hash_of_id(std::to_string(samples.front()))};
+      }
+    if (!is_sent && (is_header || !found.ids.empty())) return;  // a header may be of a trace
+    for (const uint64_t id : ids_in(text, issued))
       if (found.ids.empty() || (is_sent && found.ids.back() != id)) found.ids.push_back(id);
   };
-  search(record.value);
-  if (is_sent) {
-    search(record.key);
-    wire::HeaderIterator headers = record.headers();
-    while (const auto header = headers.next()) search(header->value);
-  }
+  search(record.value, /*is_header=*/false);
+  search(record.key, /*is_header=*/false);
+  wire::HeaderIterator headers = record.headers();
+  while (const auto header = headers.next()) search(header->value, /*is_header=*/true);
   if (!found.ids.empty()) emit(probe, client, found);
 }
 

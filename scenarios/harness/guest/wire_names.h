@@ -5,16 +5,17 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
-#include <span>
 #include <string>
 #include <utility>
 
 #include "broker/base/ids.h"
 #include "broker/history/traffic.h"
 #include "model/stalls/libraries.h"
+#include "scenarios/harness/guest/record_ids.h"
 #include "scenarios/harness/guest/wire_tap.h"
 
 namespace faultline::scenarios {
@@ -22,12 +23,12 @@ namespace faultline::scenarios {
 class WireNames final : public WireListener {
  public:
   // `probe`: where the clients of a program are named; null for the traffic of a broker.
-  // `writers`: see RunSignals; it must outlive this object. Clients are numbered from `base` + 1.
-  explicit WireNames(Probe* probe = nullptr, std::span<const std::string> writers = {},
+  // `issued` may be empty. Clients are numbered from `base` + 1.
+  explicit WireNames(Probe* probe = nullptr, std::function<IssuedIds()> issued = {},
                      uint64_t base = 0)
-      : probe_(probe), writers_(writers), base_(base) {}
+      : probe_(probe), issued_(std::move(issued)), base_(base) {}
 
-  std::span<const std::string> writers() const { return writers_; }
+  IssuedIds issued() const { return issued_ ? issued_() : IssuedIds{}; }
 
   void on_request(const Exchange& exchange, const Slice& body) override;
   void on_answer(const Exchange& exchange, const Slice& body) override;
@@ -63,7 +64,7 @@ class WireNames final : public WireListener {
   void note_speaker(const Exchange& exchange, const Slice& body);
 
   Probe* const probe_;
-  const std::span<const std::string> writers_;
+  const std::function<IssuedIds()> issued_;
   const uint64_t base_;
   std::set<std::string> missed_;                         // topics
   std::map<std::string, history::ClientNamed> clients_;  // by client id

@@ -118,7 +118,7 @@ void WireReads::note_records(uint64_t consumer, const TopicPartition& partition,
       wire::RecordIterator each(plain->view(), batch->record_count());
       while (const auto record = each.next()) {
         if (record->offset_in(*batch) < wanted.offset) continue;
-        note_ids(probe_, consumer, *record, /*is_sent=*/false, names_.writers());
+        note_ids(probe_, consumer, *record, /*is_sent=*/false, names_.issued());
         polled.records.push_back({record->offset_in(*batch), client::digest_on_wire(*record),
                                   record->timestamp_in(*batch)});
       }

@@ -118,7 +118,7 @@ WireSends::Batch WireSends::note_batch(const Exchange& exchange,
           is_idempotent && !view->is_transactional() &&
           replaces_open(identity, record->timestamp_in(*view), known->second.sent);
       note_delay(batch, record->timestamp_in(*view));
-      note_ids(probe_, producer, *record, /*is_sent=*/true, names_.writers());
+      note_ids(probe_, producer, *record, /*is_sent=*/true, names_.issued());
       open_.emplace(known->second.sent, known);
       const EventId send =
           emit(probe_, producer,

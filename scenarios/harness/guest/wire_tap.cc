@@ -48,7 +48,12 @@ void WireTap::on_request(uint64_t number, Connection& connection, const Slice& f
   const Result<wire::ReceivedRequest> request = wire::parse_request(frame);
   const wire::ApiInfo* const api =
       request ? tapped_api(wire::ApiKey{request->header.api_key}) : nullptr;
-  if (api == nullptr || !api->has_version(request->header.api_version)) return;
+  if (api == nullptr) return;
+  if (!api->has_version(request->header.api_version)) {
+    for (WireListener* listener : listeners_)
+      listener->on_unknown_version(*api, request->header.api_version);
+    return;
+  }
   const Exchange exchange{.number = ++last_exchange_,
                           .connection = number,
                           .api = api->key,

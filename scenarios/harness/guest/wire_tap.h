@@ -33,6 +33,7 @@ class WireListener {
   virtual ~WireListener() = default;
   virtual void on_request(const Exchange& exchange, const Slice& body) = 0;
   virtual void on_answer(const Exchange& exchange, const Slice& body) = 0;
+  virtual void on_unknown_version(const wire::ApiInfo&, int /*version*/) {}
   virtual void on_end() {}  // the process has ended; there will be no more responses
   virtual void on_disconnect(int32_t /*node*/, bool /*is_by_client*/,
                              const std::vector<int64_t>& /*unanswered*/) {}

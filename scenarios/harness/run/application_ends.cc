@@ -10,6 +10,7 @@
 #include "broker/history/machines.h"
 #include "broker/history/pipelines.h"
 #include "broker/history/programs.h"
+#include "broker/history/results.h"
 #include "broker/history/traffic.h"
 #include "model/state/event_bus.h"
 #include "scenarios/harness/run/derive_plan.h"
@@ -51,6 +52,7 @@ bool names_exception(std::string_view line) {
 
 int64_t expected_exit(const Scenario& scenario, const Client& client) {
   if (client.type != ClientType::kApplication || !client.successor.empty()) return kAnyExit;
+  if (client.inputs > 0 || !client.results_of.empty()) return kAnyExit;
   if (client.worker != WorkerKind::kNone) return client.exit;
   return client.exit != kAnyExit ? client.exit : scenario.expect.exit;
 }
@@ -60,6 +62,14 @@ bool is_awaited(const Scenario& scenario, const Client& client) {
   const auto has_own = [](const Client& each) { return each.exit != kAnyExit; };
   return expected_exit(scenario, client) != kAnyExit &&
          std::ranges::none_of(scenario.clients, has_own);
+}
+
+std::string why_no_list(const check::ProgramEnds& ends, bool has_failed) {
+  const std::string output = ends.last_line.empty() ? "" : "; last output: " + ends.last_line;
+  if (ends.count == 0) return "does not end" + output;
+  if (!has_failed) return "still lists other results after five minutes";
+  return ends.exit_code == 0 ? "prints only an error" + output
+                             : fmt::format("ends with exit code {}{}", ends.exit_code, output);
 }
 
 ApplicationEnds::ApplicationEnds(const Scenario& scenario) {
@@ -72,6 +82,7 @@ ApplicationEnds::ApplicationEnds(const Scenario& scenario) {
     application.name = client.id;
     application.expected = expected_exit(scenario, client);
     application.must_end = client.exit != kAnyExit;
+    application.lists_results = !client.results_of.empty();
     application.has_own_brokers =
         (scenario.sites.empty() ? scenario.cluster
                                 : scenario.sites[site_index(scenario, client.site)])
@@ -95,11 +106,10 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
     with_payload<history::LinePrinted>(event.contents(), [&](const history::LinePrinted& line) {
       note_line(line.text, application);
     });
-  if (event.header.kind == history::CallRefused::kType.id)
-    with_payload<history::CallRefused>(event.contents(), [&](const history::CallRefused& call) {
-      const std::string missed = fmt::format("; not simulated: {} ({})", call.call, call.advice);
-      if (!application.ends.missed.contains(missed)) application.ends.missed += missed;
-    });
+  note_needs(event, application);
+  check::deliver(event, [&](const history::ResultsListed& list) {
+    application.has_failed_list = list.has_failed;
+  });
   if (event.header.kind == history::FaultInjected::kType.id)
     with_payload<history::FaultInjected>(
         event.contents(), [&](const history::FaultInjected& fault) {
@@ -113,6 +123,26 @@ void ApplicationEnds::on_event(const sim::EventView& event) {
     with_payload<history::ProgramEnded>(event.contents(), [&](const history::ProgramEnded& end) {
       note_end(event, end, application);
     });
+}
+
+void ApplicationEnds::note_needs(const sim::EventView& event, Application& application) {
+  constexpr size_t kNotesMax = 2000;  // bytes
+  std::string& missed = application.ends.missed;
+  const auto add = [&](const std::string& note) {
+    if (!missed.contains(note) && missed.size() < kNotesMax) missed += note;
+  };
+  check::deliver(event, [&](const history::CallRefused& call) {
+    add(fmt::format("; not simulated: {} ({})", call.call, call.advice));
+  });
+  check::deliver(event, [&](const history::RequestUnsupported& each) { add("; " + each.text); });
+  check::deliver(event, [&](const history::AddressUsed& used) {
+    if (used.host == "localhost") return;  // programs often try a local port in vain
+    const std::string note = fmt::format(
+        "; no program listens at {}:{} (--app NAME=COMMAND adds one)", used.host, used.port);
+    if (used.outcome == used.kAnswered) application.answered.insert(note);
+    if (!application.answered.contains(note)) return add(note);
+    if (const size_t at = missed.find(note); at != missed.npos) missed.erase(at, note.size());
+  });
 }
 
 // Finds what a run would otherwise pass over in silence.
@@ -216,6 +246,11 @@ void ApplicationEnds::add_to(check::CheckReport& report) const {
   for (const auto& [name, why] : unstarted_)
     report.doubts.push_back(fmt::format("the connector {} never started: {}", name, why));
   for (const auto& [node, application] : applications_) {
+    if (application.lists_results && application.has_failed_list.value_or(true) &&
+        stopped_because_.empty())
+      report.doubts.push_back(
+          fmt::format("the results are unknown, because {} {}", application.name,
+                      why_no_list(application.ends, application.has_failed_list.has_value())));
     if (application.uses_streams && !application.has_joined && application.has_own_brokers)
       report.doubts.push_back(application.name +
                               " uses Kafka Streams and never joined its group; "

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "broker/history/programs.h"
@@ -21,6 +23,9 @@ int64_t expected_exit(const Scenario& scenario, const Client& client);
 // Returns whether the run waits for this application to end. If some applications have exit codes
 // of their own, the others may be services, which run until the end.
 bool is_awaited(const Scenario& scenario, const Client& client);
+
+// Returns why a client with `results_of` has no list, as a clause.
+std::string why_no_list(const check::ProgramEnds& ends, bool has_failed);
 
 class ApplicationEnds final : public sim::EventObserver {
  public:
@@ -45,10 +50,14 @@ class ApplicationEnds final : public sim::EventObserver {
     bool has_own_brokers = false;
     bool uses_streams = false;
     bool has_joined = false;
+    bool lists_results = false;
+    std::optional<bool> has_failed_list;  // none: the list has not come to rest
+    std::set<std::string> answered;       // the notes on addresses that no longer apply
 
     bool has_ended() const { return ends.count > 0 || !could_not.empty(); }
   };
   void note_omissions(const sim::EventView& event, Application& application);
+  static void note_needs(const sim::EventView& event, Application& application);
   static void note_line(const std::string& line, Application& application);
   void note_end(const sim::EventView& event, const history::ProgramEnded& end,
                 Application& application);

@@ -287,6 +287,11 @@ void RunNodes::start_clients() {
   }
   for (const Client& client : (signals_.whole == nullptr ? scenario_ : *signals_.whole).clients)
     if (client.type != ClientType::kApplication) signals_.writers.push_back(client.id);
+  for (const Client& client : scenario_.clients) {
+    if (client.inputs > 0)
+      signals_.first_inputs[client.id] = kFirstSampleId + signals_.samples_sent;
+    signals_.samples_sent += client.inputs;
+  }
   start_each_client(/*is_at_end=*/false);
 }
 
@@ -295,7 +300,7 @@ void RunNodes::start_each_client(bool is_at_end) {
     if (client.is_at_end != is_at_end || client.is_visitor) continue;
     const bool ends_by_itself = client.type == ClientType::kProducer ||
                                 client.type == ClientType::kScript || is_at_end ||
-                                is_awaited(scenario_, client);
+                                client.inputs > 0 || is_awaited(scenario_, client);
     if (ends_by_itself) signals_.producers_running.insert(client.id);
     world_.start(nodes_.at(client.id));
   }

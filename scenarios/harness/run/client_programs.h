@@ -3,6 +3,7 @@
 // workload, the set-up that creates the topics, and the audit that reads all partitions at the end.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -45,7 +46,9 @@ struct RunSignals {
   bool is_set_up = false;                   // the topics can be used
   std::string set_up_error;                 // why the set-up failed
   std::set<std::string> producers_running;  // ids of those that have not finished yet
-  int64_t samples_sent = 0;
+  int64_t samples_sent = 0;  // with the ids that are reserved for clients with `inputs`
+  std::map<std::string, int64_t> first_inputs;  // the first id of each of those clients
+  std::set<int64_t> refused_inputs;
   bool may_fill_disks = false;       // the traffic is heavy, or the machines have limits
   std::vector<std::string> writers;  // the clients whose names begin the ids of records
   bool is_audited = false;

@@ -22,6 +22,7 @@
 #include "scenarios/harness/run/client_programs.h"
 #include "scenarios/harness/run/working_time.h"
 #include "scenarios/harness/schema/json_tree.h"
+#include "scenarios/harness/schema/samples.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -173,7 +174,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       if (client_.keys.distribution != KeyDistribution::kNone) record.key = make_key(number);
     }
     if (!client_.samples.empty())
-      record.value = make_sample(number);
+      fill_from_sample(number, record);
     else
       record.value = client_.fields.empty() ? make_value(number) : make_object(number);
     if (lateness_.chance(client_.late.share))
@@ -215,12 +216,17 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
     return std::move(value).freeze();
   }
 
-  Slice make_sample(int64_t number) {
-    std::string value = client_.samples[static_cast<size_t>(number) % client_.samples.size()];
-    const std::string id = std::to_string(kFirstSampleId + signals_.samples_sent++);
-    for (size_t at = 0; (at = value.find(kIdPlace, at)) != value.npos;)
-      value.replace(at, kIdPlace.size(), id);
-    return Slice::copy_of(value);
+  void fill_from_sample(int64_t number, client::ProducerRecord& record) {
+    const int64_t id = kFirstSampleId + signals_.samples_sent++;
+    const auto sample =
+        sample_record(client_.samples[static_cast<size_t>(number) % client_.samples.size()], id);
+    ASSERT(sample.has_value());
+    if (const std::optional<std::string>& key = sample->key) record.key = Slice::copy_of(*key);
+    for (const auto& [name, value] : sample->headers)
+      record.headers.emplace_back(name, Slice::copy_of(value));
+    if (!sample->has_id_in_value)
+      record.headers.emplace_back(client::kIdentityHeader, Slice::copy_of(std::to_string(id)));
+    record.value = Slice::copy_of(sample->value);
   }
 
   Slice make_object(int64_t number) {

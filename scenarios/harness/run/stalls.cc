@@ -173,6 +173,8 @@ check::Setup setup_of(const Scenario& scenario) {
     const bool is_stream = client.type == ClientType::kStream;
     check::ClientSetup& own = setup.clients[nodes.at(client.id).value] =
         setup_of(is_stream ? as_processor(scenario, client) : client);
+    own.lists_results = !client.results_of.empty();
+    own.ends_ledger = own.lists_results || client.inputs > 0;
     if (record_bytes.contains(client.id)) own.record_bytes = record_bytes.at(client.id);
     if (is_stream) own.topics.clear();  // its assignment tells them
     if (client.type != ClientType::kShareConsumer) continue;

@@ -93,7 +93,8 @@ void describe_values(Visitor& v, Client& client, bool applies) {
        .takes_list = true});
   v.texts({.name = "samples",
            .doc = "Values that the client sends in turn. In each, {{id}} stands for a unique "
-                  "number of ten digits.",
+                  "number of ten digits. A sample may also have {{key}}, {{header NAME}} and "
+                  "bytes: see services.md.",
            .applies = applies,
            .applies_to = kProducers,
            .default_text = "none",
@@ -234,6 +235,50 @@ void describe_settings(Visitor& v, Client& client) {
             applies ? std::span(kAnySetting) : config_defs_of(client));
 }
 
+void describe_ledger(Visitor& v, Client& client, bool applies) {
+  v.integer({.name = "inputs",
+             .doc = "Runs the command this often, with a unique number in the place of {{id}}. "
+                    "Exit code 0 means that the input was accepted.",
+             .applies = applies,
+             .applies_to = kApplications,
+             .default_text = "none",
+             .is_default = client.inputs == 0},
+            client.inputs, {0, 1000});
+  v.duration({.name = "input_interval",
+              .doc = "Time between the starts of those commands, which do not wait for each other.",
+              .applies = applies,
+              .applies_to = kApplications,
+              .is_default = client.inputs == 0},
+             client.input_interval, {.min = milliseconds(1).ns, .max = seconds(3600).ns});
+  v.text({.name = "results_of",
+          .doc = "An application whose results the command lists at the end: each line with the id "
+                 "of an input is a result.",
+          .applies = applies,
+          .applies_to = kApplications,
+          .default_text = "none",
+          .is_default = client.results_of.empty()},
+         client.results_of, Names::kAnything);
+}
+
+void describe_ports(Visitor& v, Client& client, bool applies) {
+  v.texts(
+      {.name = "broker_addresses",
+       .doc = "Addresses such as localhost:7777 that lead to the brokers. Those with a port that "
+              "ends in 9092 to 9099 always do.",
+       .applies = applies,
+       .applies_to = kApplications,
+       .default_text = "none",
+       .is_default = client.broker_addresses.empty()},
+      client.broker_addresses, Names::kAnything);
+  v.boolean({.name = "shares_ports",
+             .doc = "Whether the other ports of localhost and of unknown hosts lead to the "
+                    "application that listens there.",
+             .applies = applies,
+             .applies_to = kApplications,
+             .is_default = !client.shares_ports},
+            client.shares_ports);
+}
+
 void describe_application(Visitor& v, Client& client, bool applies) {
   v.text({.name = "command",
           .doc = "Shell command that starts the program; $BOOTSTRAP_SERVERS contains the brokers.",
@@ -276,6 +321,8 @@ void describe_application(Visitor& v, Client& client, bool applies) {
              .applies = applies,
              .applies_to = kApplications},
             client.exit, {kAnyExit, 255});
+  describe_ledger(v, client, applies);
+  describe_ports(v, client, applies);
 }
 
 // resolve_library() refuses the other types by their names.

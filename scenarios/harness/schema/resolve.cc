@@ -14,6 +14,7 @@
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/library_clients.h"
 #include "scenarios/harness/schema/outages.h"
+#include "scenarios/harness/schema/samples.h"
 #include "scenarios/harness/schema/scale.h"
 #include "scenarios/harness/schema/sites.h"
 #include "scenarios/harness/schema/size.h"
@@ -70,6 +71,7 @@ class Resolver {
   void topics();
   void unused(const Topic& topic, const NameList& used, const std::string& path);
   void client(const Client& client, const std::string& path);
+  void application(const Client& client, const std::string& path);
   void applications();
   void streams();
   void process(const Client& client, const std::string& path);
@@ -244,6 +246,27 @@ void Resolver::process(const Client& client, const std::string& path) {
   resolve_consumer(scenario_, as_processor(scenario_, client), path, places_, report_);
 }
 
+void Resolver::application(const Client& client, const std::string& path) {
+  for (const std::string& address : client.broker_addresses)
+    if (const size_t colon = address.find_last_not_of("0123456789");
+        colon == address.npos || colon == 0 || colon + 1 == address.size() || address[colon] != ':')
+      error(path + ".broker_addresses", fmt::format("expected HOST:PORT, found \"{}\"", address));
+  if (client.inputs == 0 && client.results_of.empty()) return;
+  const std::string key = path + (client.inputs > 0 ? ".inputs" : ".results_of");
+  if (!scenario_.cluster.site.empty()) error(key, "this needs a scenario with one site");
+  if (client.is_service || client.exit != kAnyExit || client.stop ||
+      (client.inputs > 0 && (client.is_at_end || !client.results_of.empty())))
+    error(key, "this cannot be combined with service, exit, stop, or the other end of the inputs");
+  if (client.inputs > 0 && !client.command.contains(kIdPlace))
+    error(path + ".command", fmt::format("the command has no {}", kIdPlace));
+  if (client.inputs > 0) return;
+  if (!client.is_at_end) error(key, "results are listed at the end", "add \"at_end\": true");
+  if (std::ranges::none_of(scenario_.clients, [&](const Client& each) {
+        return each.id == client.results_of && each.type == ClientType::kApplication;
+      }))
+    error(key, fmt::format("there is no application \"{}\"", client.results_of));
+}
+
 void Resolver::client(const Client& client, const std::string& path) {
   if (client.type == ClientType::kStream) process(client, path);
   const std::multiset<std::string_view> listed(client.topics.begin(), client.topics.end());
@@ -257,9 +280,10 @@ void Resolver::client(const Client& client, const std::string& path) {
     }
   }
   for (size_t i = 0; i < client.samples.size(); ++i)
-    if (!client.samples[i].contains(kIdPlace))
-      error(fmt::format("{}.samples[{}]", path, i), "this value has no place for its id",
-            fmt::format("put {} into it, so that each record is unique", kIdPlace));
+    if (const auto record = sample_record(client.samples[i], kFirstSampleId); !record)
+      error(fmt::format("{}.samples[{}]", path, i), "this sample " + record.error(),
+            fmt::format("each record must be unique, as in order-{}", kIdPlace));
+  application(client, path);
   if (!client.samples.empty() && !client.fields.empty())
     error(path + ".samples", "a producer has either samples or fields");
   if (client.is_service && client.is_at_end)

@@ -95,7 +95,8 @@ struct LateRecords {
   Duration by;
 };
 
-// In a sample record, this stands for kFirstSampleId, or one of the numbers after it.
+// In a sample record and in the command of a client with `inputs`, this stands for kFirstSampleId,
+// or one of the numbers after it.
 inline constexpr std::string_view kIdPlace = "{{id}}";
 inline constexpr int64_t kFirstSampleId = 1'357'000'000;
 
@@ -161,7 +162,7 @@ struct Client {
   Keys keys;
   SizeRange value_size{100, 100};
   std::vector<ValueField> fields;    // if not empty, values are JSON objects with these fields
-  std::vector<std::string> samples;  // if not empty, the values, in turn; each contains kIdPlace
+  std::vector<std::string> samples;  // if not empty, the values, in turn; see samples.h
   LateRecords late;
 
   // Consumer: the partitions it reads. If the file names none, all partitions of its topics.
@@ -199,6 +200,11 @@ struct Client {
   bool is_service = false;  // it is always restarted, and the run waits until it has caught up
   bool is_at_end = false;   // it starts when the others have caught up
   bool has_disk = false;    // its files are on a simulated disk
+  std::vector<std::string> broker_addresses;  // HOST:PORT; they lead to the brokers, too
+  bool shares_ports = false;  // localhost and unknown names also lead to the other applications
+  int64_t inputs = 0;         // if not 0, the command runs once for each, with its id in kIdPlace
+  Duration input_interval = milliseconds(200);
+  std::string results_of;  // if not empty, the command lists the results of that application
 
   // Worker.
   WorkerKind worker = WorkerKind::kNone;
@@ -377,6 +383,9 @@ struct Scenario {  // NOLINT(misc-no-recursion): its parts have no parts
   // not part of the file, because a scenario must not be able to start programs by itself. It must
   // outlive the scenario.
   const ApplicationHost* host = nullptr;
+  // A program's thread is stopped after this much CPU time without progress. Not in the file
+  // either.
+  int computing_seconds_max = 30;
 };
 
 }  // namespace faultline::scenarios

@@ -22,7 +22,14 @@ std::string users(System&) {
   return "user:x:" + std::to_string(getuid()) + ":" + std::to_string(getgid()) +
          "::/tmp:/bin/sh\nroot:x:0:0::/root:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n";
 }
-std::string name_services(System&) { return "passwd: files\ngroup: files\nhosts: files\n"; }
+std::string name_services(System& system) {
+  return std::string("passwd: files\ngroup: files\nhosts: files") +
+         (system.options.resolves_all_names ? " dns\n" : "\n");
+}
+// Without the option, glibc needs sendmmsg().
+std::string resolver(System& system) {
+  return system.options.resolves_all_names ? "nameserver 127.0.0.53\noptions single-request\n" : "";
+}
 std::string processors(System&) { return "0\n"; }
 std::string load(System&) { return "0.00 0.00 0.00 1/100 100\n"; }
 std::string memory(System&) {
@@ -72,7 +79,7 @@ constexpr MachineFile kMachineFiles[] = {
     {"/etc/hostname", &host_name},
     {"/etc/nsswitch.conf", &name_services},
     {"/etc/passwd", &users},
-    {"/etc/resolv.conf", &nothing},
+    {"/etc/resolv.conf", &resolver},
     {"/proc/cgroups", &nothing},
     {"/proc/cpuinfo", &processor},
     {"/proc/loadavg", &load},
@@ -96,7 +103,10 @@ std::unique_ptr<File> open_machine_file(const std::string& path, System& system)
   if (path == "/dev/urandom" || path == "/dev/random")
     return std::make_unique<ChanceFile>([&system] { return system.chance(); });
   if (path == "/dev/stdout" || path == "/proc/self/fd/1")
-    return std::make_unique<OutputFile>(system.printer.output());
+    return std::make_unique<OutputFile>([&system](std::string_view text) {
+      if (!system.options.on_output || system.options.on_output(text))
+        system.printer.output()(text);
+    });
   if (path == "/dev/stderr" || path == "/proc/self/fd/2")
     return std::make_unique<OutputFile>(system.printer.errors());
   const auto found = std::ranges::find(kMachineFiles, path, &MachineFile::path);

@@ -4,6 +4,8 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +35,17 @@ class GuestDisk {
                                  int64_t size) = 0;
 };
 
+// Where connections go that are meant for an unknown host, or for a port of localhost at which the
+// guest does not listen.
+struct Forwarding {
+  std::set<uint16_t> ports;         // these lead to one of `servers`, at `server_port`
+  std::set<std::string> addresses;  // so do these, as HOST:PORT
+  std::vector<std::string> servers;
+  uint16_t server_port = 0;
+  std::vector<std::string> neighbours;  // other ports lead to the first of these that listens there
+  std::map<std::string, std::string> instead;  // a connection to one machine goes to another
+};
+
 struct Options {
   Command command;
   bool is_shell = false;  // the command is a shell that only starts the actual program
@@ -41,6 +54,8 @@ struct Options {
   std::function<void(std::string_view text)> on_printed{};
   std::function<void(const std::string& path)> on_name_changed{};
   std::function<void()> on_no_descriptor{};
+  // If set, it receives the standard output, which is printed only if it returns true.
+  std::function<bool(std::string_view text)> on_output{};
   // Called if the simulator gives up on one of its threads. The program is not restarted.
   std::function<void(const std::string& reason)> on_stuck{};
   // Returns the reason with which the simulation stops if the overlay cannot copy a file.
@@ -51,10 +66,9 @@ struct Options {
   int32_t first_process = 100;  // the number that the program sees for itself
   // Machines that it can address by name; the n-th has the address 10.7.0.n.
   std::vector<std::string> hosts;
-  // A connection to this port of localhost goes to one of these machines, unless the guest listens
-  // there itself.
-  uint16_t forwarded_port = 0;
-  std::vector<std::string> forwarded_to;
+  // If set, each other name has an address too, so that connections to it can be forwarded.
+  bool resolves_all_names = false;
+  Forwarding forwarding;
   std::string folder;              // a real directory that serves as the guest's /tmp
   std::vector<std::string> shown;  // real directories in /tmp that the guest sees as they are
   std::vector<Mount> mounts;
@@ -77,6 +91,7 @@ struct Connection {
   uint16_t peer_port = 0;
   uint32_t peer_host = 0;  // as in Addresses; if the port is forwarded, the machine that it reached
   bool is_accepted = false;
+  std::string meant_host{};  // if it is forwarded
 };
 
 // A call that makes a change of files lasting.
@@ -100,6 +115,9 @@ class GuestObserver {
   // The guest has closed a connection on which it has sent, or has seen its end. May be called
   // several times.
   virtual void disconnected(const Connection&, bool /*is_by_guest*/) {}
+  virtual void listens(uint16_t /*port*/) {}
+  // No program listens where the guest has tried to connect, which is no machine of the network.
+  virtual void unreachable(const std::string& /*host*/, uint16_t /*port*/) {}
   virtual void will_send(const Connection&, std::string_view) {}
   virtual void on_effect(const FileEffect&, bool /*is_after*/) {}
   // Once this returns true, no thread runs any more and no call completes.

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <optional>
 #include <utility>
 
 #include <fcntl.h>
@@ -222,6 +223,24 @@ Task<int64_t> open_pipe(Caller& caller, PipeDirection* pipe, uint64_t flags) {
                                              (flags & O_CLOEXEC) != 0);
 }
 
+// Shells and daemons close a standard stream, and expect /dev/null to get its number. Returns
+// nothing if all three are open.
+std::optional<int64_t> replace_standard_stream(Caller& caller, uint64_t flags) {
+  Descriptors& descriptors = caller.process().descriptors;
+  for (const int low : {0, 1, 2}) {
+    if (descriptors.find(low) != nullptr) continue;
+    const int64_t opened = caller.perform(caller.call());
+    if (opened < 0) return opened;
+    const auto high = static_cast<uint64_t>(opened);
+    caller.perform({.number = SYS_dup2, .args = {high, static_cast<uint64_t>(low)}});
+    caller.perform({.number = SYS_close, .args = {high}});
+    descriptors.set(low, caller.system.files.add(std::make_unique<KernelFile>()),
+                    (flags & O_CLOEXEC) != 0);
+    return low;
+  }
+  return std::nullopt;
+}
+
 Task<int64_t> open_file(Caller& caller) {
   PathArgument argument = caller.call().number == SYS_openat ? in_folder(1) : plain(0);
   const uint64_t flags = caller.call().number == SYS_creat ? O_CREAT | O_WRONLY | O_TRUNC
@@ -231,6 +250,8 @@ Task<int64_t> open_file(Caller& caller) {
     const FileNumber made = caller.system.files.add(std::move(file));
     co_return caller.process().descriptors.add(made, (flags & O_CLOEXEC) != 0);
   }
+  if (path == "/dev/null")
+    if (const std::optional<int64_t> low = replace_standard_stream(caller, flags)) co_return *low;
   if (is_of_real_machine(path)) co_return -ENOENT;
   if ((flags & O_DIRECTORY) != 0) note_look(caller, argument, /*is_listed=*/true);
   const bool is_exclusive = (flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL);

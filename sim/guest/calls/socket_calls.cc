@@ -58,23 +58,37 @@ uint32_t own_host_for(const Caller& caller, const SocketAddress& peer) {
   return peer.host >> 24 == kLoopbackNetwork ? peer.host : caller.system.addresses.own();
 }
 
-// Returns the machines that a connection to `peer` tries, in order.
-std::vector<std::string> hosts_for(System& system, const SocketAddress& peer) {
-  const std::string host = system.addresses.host_at(peer.host);
-  std::vector<std::string> hosts = system.options.forwarded_to;
+void begin_connection(System& system, StreamFile& stream) {
+  const Forwarding& forwarding = system.options.forwarding;
+  const uint16_t port = stream.peer.port;
+  const std::string host = system.addresses.host_at(stream.peer.host);
   const auto listens = [&](const File* file) {
     const auto* const listener = dynamic_cast<const ListenerFile*>(file);
-    return listener != nullptr && listener->port() == peer.port;
+    return listener != nullptr && listener->port() == port;
   };
-  if (host != "localhost" || peer.port != system.options.forwarded_port || hosts.empty() ||
-      std::ranges::any_of(system.files.all(), listens))
-    return {host};
-  // A machine may also not answer at all. So each connection begins with the next one, and the
-  // first connection after a restart with a random one.
-  system.forwarded = system.forwarded ? *system.forwarded + 1 : system.chance();
-  std::ranges::rotate(hosts,
-                      hosts.begin() + static_cast<ptrdiff_t>(*system.forwarded % hosts.size()));
-  return hosts;
+  stream.on_refusal = nullptr;
+  stream.meant_host.clear();
+  if (system.addresses.is_machine(stream.peer.host) ||
+      (host == "localhost" && std::ranges::any_of(system.files.all(), listens)))
+    return stream.connect({forwarding.instead.contains(host) ? forwarding.instead.at(host) : host},
+                          port);
+  stream.meant_host = host;
+  const auto is_named = [&](const std::string& name) {
+    return forwarding.addresses.contains(name + ":" + std::to_string(port));
+  };
+  if (forwarding.ports.contains(port) || is_named(host) ||
+      (host == "localhost" && is_named("127.0.0.1"))) {
+    // A machine may also not answer at all. So each connection begins with the next one, and the
+    // first connection after a restart with a random one.
+    std::vector<std::string> hosts = forwarding.servers;
+    system.forwarded = system.forwarded ? *system.forwarded + 1 : system.chance();
+    std::ranges::rotate(hosts,
+                        hosts.begin() + static_cast<ptrdiff_t>(*system.forwarded % hosts.size()));
+    return stream.connect(std::move(hosts), forwarding.server_port);
+  }
+  if (GuestObserver* const observer = system.observer)
+    stream.on_refusal = [observer, host, port] { observer->unreachable(host, port); };
+  stream.connect(forwarding.neighbours.empty() ? std::vector{host} : forwarding.neighbours, port);
 }
 
 Task<int64_t> connect_socket(Caller& caller) {
@@ -82,15 +96,16 @@ Task<int64_t> connect_socket(Caller& caller) {
   if (caller.file_as<LocalSocket>() != nullptr) co_return connect_local(caller);
   auto* stream = caller.file_as<StreamFile>();
   if (stream == nullptr) {
-    const bool is_datagram = caller.file_as<DatagramFile>() != nullptr;
-    co_return is_datagram ? 0 : caller.file() == nullptr ? -EBADF : -ENOTSOCK;
+    auto* const socket = caller.file_as<DatagramFile>();
+    if (socket != nullptr) socket->peer = read_address(caller.memory(), caller.arg(1));
+    co_return socket != nullptr ? 0 : caller.file() == nullptr ? -EBADF : -ENOTSOCK;
   }
   if (stream->state() == State::kConnecting) co_return -EALREADY;
   if (stream->was_connected()) co_return -EISCONN;
   if (stream->state() == State::kBroken) co_return -stream->take_refusal();
   stream->peer = read_address(caller.memory(), caller.arg(1));
   stream->local = {.host = own_host_for(caller, stream->peer), .port = caller.system.next_port()};
-  stream->connect(hosts_for(caller.system, stream->peer));
+  begin_connection(caller.system, *stream);
   if (stream->is_nonblocking) co_return -EINPROGRESS;
   const Instant deadline = caller.deadline(&SocketTimeouts::send);
   while (stream != nullptr && stream->state() == State::kConnecting) {
@@ -147,6 +162,7 @@ int64_t listen_socket(Caller& caller) {
                                                         std::move(*listener))
                        : std::make_unique<ListenerFile>(system.env, stream->local.port);
   file->host = stream->local.host;
+  if (system.observer != nullptr) system.observer->listens(stream->local.port);
   system.files.replace(caller.process().descriptors.number_of(caller.descriptor()),
                        std::move(file));
   return 0;
@@ -216,6 +232,11 @@ int64_t tell_own_address(Caller& caller) {
 
 int64_t tell_peer_address(Caller& caller) {
   if (caller.file() == nullptr) return -EBADF;
+  if (const auto* socket = caller.file_as<DatagramFile>();
+      socket != nullptr && socket->peer.port != 0) {
+    give_address(caller.memory(), socket->family, socket->peer, caller.arg(1), caller.arg(2));
+    return 0;
+  }
   const auto* stream = caller.file_as<StreamFile>();
   const bool is_connected = stream != nullptr ? stream->state() == StreamFile::State::kConnected
                                               : caller.file_as<PipeFile>() != nullptr;

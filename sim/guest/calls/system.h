@@ -53,7 +53,7 @@ class System {
   const Options& options;
   Tracer& tracer;
   GuestObserver* const observer;
-  const Addresses addresses;
+  Addresses addresses;
   const Paths paths;
   const uint64_t folder_salt = env.random.next(stream_id("guest.folders"));
   GuestClock clock;

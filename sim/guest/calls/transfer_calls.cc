@@ -2,6 +2,7 @@
 // Transfers bytes to and from the simulator's files: read(), write() and related calls.
 #include <algorithm>
 #include <cerrno>
+#include <cstddef>
 #include <vector>
 
 #include <fcntl.h>
@@ -12,7 +13,9 @@
 
 #include "broker/base/hash.h"
 #include "sim/guest/calls/caller.h"
+#include "sim/guest/calls/name_server.h"
 #include "sim/guest/calls/signals.h"
+#include "sim/guest/calls/socket_addresses.h"
 #include "sim/guest/files/pipe_file.h"
 #include "sim/guest/files/small_files.h"
 #include "sim/guest/files/stream_file.h"
@@ -77,7 +80,8 @@ Connection connection_of(const Caller& caller, const StreamFile& stream) {
           .peer_port = stream.peer.port,
           .peer_host = stream.accepted > 0 ? stream.peer.host
                                            : caller.system.addresses.address_of(stream.reached()),
-          .is_accepted = stream.accepted > 0};
+          .is_accepted = stream.accepted > 0,
+          .meant_host = stream.meant_host};
 }
 
 bool may_wait(const File& file, uint64_t flags) {
@@ -147,6 +151,29 @@ void report_sent(const Caller& caller, File& file, std::string_view bytes) {
     };
 }
 
+void answer(System& system, DatagramFile& socket, std::string_view datagram) {
+  if (socket.peer.port != kNameServerPort) {
+    system.refuse("sendto", "datagrams reach nobody, except DNS queries");
+    return;
+  }
+  std::string response = name_response(datagram, [&](const std::string& name) {
+    return system.addresses.look_up(name, system.options.resolves_all_names);
+  });
+  if (!response.empty()) socket.deliver(std::move(response));
+}
+
+void note_destination(const Caller& caller, uint64_t address) {
+  if (auto* const socket = caller.file_as<DatagramFile>(); socket != nullptr && address != 0)
+    socket->peer = read_address(caller.memory(), address);
+}
+
+// The guest already knows the peer of a connection, so that gets no address.
+void give_source(const Caller& caller, uint64_t to, uint64_t size_at) {
+  if (const auto* const socket = caller.file_as<DatagramFile>(); socket != nullptr && to != 0)
+    return give_address(caller.memory(), socket->family, socket->peer, to, size_at);
+  caller.memory().put(size_at, uint32_t{0});
+}
+
 Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
   const Instant deadline = caller.deadline(&SocketTimeouts::send);
   int64_t done = 0;
@@ -166,8 +193,8 @@ Task<int64_t> send(Caller& caller, Parts parts, uint64_t flags) {
       drop(parts, sent.size());
       done += size;
     }
-    if (dynamic_cast<DatagramFile*>(file) != nullptr)
-      caller.system.refuse("sendto", "datagrams reach nobody, also those that ask for a name");
+    if (auto* const socket = dynamic_cast<DatagramFile*>(file))
+      answer(caller.system, *socket, bytes);
     if (size == -EPIPE && (flags & MSG_NOSIGNAL) == 0)
       send_signal(caller.process(), &caller.thread, SIGPIPE);
     const bool waits = may_wait(*file, flags) && !caller.system.clock.is_past(deadline);
@@ -193,25 +220,28 @@ Task<int64_t> write_many(Caller& caller) {
 }
 
 Task<int64_t> receive_from(Caller& caller) {
-  caller.memory().put(caller.arg(5), uint32_t{0});  // no address: the guest already knows the peer
+  give_source(caller, caller.arg(4), caller.arg(5));
   return receive(caller, one_part(caller.arg(1), caller.arg(2)), caller.arg(3));
 }
 Task<int64_t> send_to(Caller& caller) {
+  note_destination(caller, caller.arg(4));
   return send(caller, one_part(caller.arg(1), caller.arg(2)), caller.arg(3));
 }
 
 Task<int64_t> receive_message(Caller& caller) {
   auto header = caller.memory().get<msghdr>(caller.arg(1));
   Parts parts = parts_at(caller, reinterpret_cast<uint64_t>(header.msg_iov), header.msg_iovlen);
-  header.msg_namelen = 0;
   header.msg_controllen = 0;
   header.msg_flags = 0;
   caller.memory().put(caller.arg(1), header);
+  give_source(caller, reinterpret_cast<uint64_t>(header.msg_name),
+              caller.arg(1) + offsetof(msghdr, msg_namelen));
   return receive(caller, std::move(parts), caller.arg(2));
 }
 
 Task<int64_t> send_message(Caller& caller) {
   const auto header = caller.memory().get<msghdr>(caller.arg(1));
+  note_destination(caller, reinterpret_cast<uint64_t>(header.msg_name));
   if (header.msg_controllen > 0 && caller.file_as<PipeFile>() != nullptr)
     caller.system.refuse("sendmsg", "files cannot be handed to another process: let it open them");
   return send(caller,

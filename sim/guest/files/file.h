@@ -16,6 +16,11 @@
 
 namespace faultline::guest {
 
+struct SocketAddress {
+  uint32_t host = 0;  // in host byte order: 10.7.0.1 is 0x0a070001
+  uint16_t port = 0;
+};
+
 // The longest time that calls on a socket wait (SO_RCVTIMEO, SO_SNDTIMEO); 0: no limit.
 struct SocketTimeouts {
   Duration receive{};

@@ -169,7 +169,20 @@ int64_t OutputFile::write(std::string_view bytes) {
 
 uint32_t KernelFile::events() const { return EPOLLIN | EPOLLOUT; }
 
-uint32_t DatagramFile::events() const { return EPOLLOUT; }
+uint32_t DatagramFile::events() const { return EPOLLOUT | (unread_.empty() ? 0U : EPOLLIN); }
 mode_t DatagramFile::type() const { return S_IFSOCK; }
+
+int64_t DatagramFile::read(size_t size_max, std::string& to, bool keep) {
+  if (unread_.empty()) return -EAGAIN;
+  to = unread_.front().substr(0, size_max);
+  if (!keep) unread_.pop_front();
+  return static_cast<int64_t>(to.size());
+}
+
+void DatagramFile::deliver(std::string datagram) {
+  constexpr size_t kUnreadMax = 256;  // as with a full buffer, further ones are lost
+  if (unread_.size() < kUnreadMax) unread_.push_back(std::move(datagram));
+  ++changes_;
+}
 
 }  // namespace faultline::guest

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Simple files: counters that threads use to wake each other (eventfd), timers (timerfd), signals
 // (signalfd), watches (inotify), random bytes (/dev/urandom), texts that replace files of the
-// machine, and datagram sockets that never get a reply.
+// machine, and datagram sockets, which reach no other machine.
 #pragma once
 
 #include <deque>
@@ -148,8 +148,17 @@ class DatagramFile final : public File {
  public:
   uint32_t events() const override;
   mode_t type() const override;
-  int64_t read(size_t, std::string&, bool) override { return -EAGAIN; }
+  uint64_t changes() const override { return changes_; }
+  int64_t read(size_t size_max, std::string& to, bool keep) override;
   int64_t write(std::string_view bytes) override { return static_cast<int64_t>(bytes.size()); }
+
+  void deliver(std::string datagram);
+
+  SocketAddress peer;  // the last destination, which is also the source of all replies
+
+ private:
+  std::deque<std::string> unread_;
+  uint64_t changes_ = 0;
 };
 
 }  // namespace faultline::guest

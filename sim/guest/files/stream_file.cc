@@ -95,9 +95,9 @@ void StreamFile::close() {
 
 bool StreamFile::is_done() const { return state_ != State::kConnected || has_sent_all_; }
 
-void StreamFile::connect(std::vector<std::string> hosts) {
+void StreamFile::connect(std::vector<std::string> hosts, uint16_t port) {
   state_ = State::kConnecting;
-  scope_.spawn(open(std::move(hosts)));
+  scope_.spawn(open(std::move(hosts), port));
 }
 
 int StreamFile::take_refusal() {
@@ -117,14 +117,15 @@ void StreamFile::breaks(const Error& error) {
   change();
 }
 
-Task<void> StreamFile::open(std::vector<std::string> hosts) {
+Task<void> StreamFile::open(std::vector<std::string> hosts, uint16_t port) {
   for (size_t i = 0; stream_ == nullptr; ++i) {
-    Endpoint to{hosts[i], peer.port};
+    Endpoint to{hosts[i], port};
     Result<std::unique_ptr<Stream>> opened = co_await env_.network.connect(std::move(to));
     if (opened) {
       stream_ = std::move(*opened);
       reached_ = hosts[i];
     } else if (i + 1 == hosts.size() || opened.error().code == ErrorCode::kCancelled) {
+      if (on_refusal && opened.error().code != ErrorCode::kCancelled) on_refusal();
       breaks(opened.error());
       co_return;
     }

@@ -17,11 +17,6 @@
 
 namespace faultline::guest {
 
-struct SocketAddress {
-  uint32_t host = 0;  // in host byte order: 10.7.0.1 is 0x0a070001
-  uint16_t port = 0;
-};
-
 class StreamFile final : public File {
  public:
   enum class State : uint8_t { kNew, kConnecting, kConnected, kBroken };
@@ -40,8 +35,8 @@ class StreamFile final : public File {
   void close() override;
   bool is_done() const override;
 
-  // Tries the hosts in order, until one accepts the connection at the peer's port.
-  void connect(std::vector<std::string> hosts);
+  // Tries the hosts in order, until one accepts the connection at this port.
+  void connect(std::vector<std::string> hosts, uint16_t port);
   // Returns the host that has accepted it, or an empty string.
   const std::string& reached() const { return reached_; }
   State state() const { return state_; }
@@ -54,10 +49,12 @@ class StreamFile final : public File {
   SocketAddress local;
   SocketAddress peer;
   std::function<void(bool is_by_guest)> on_close;  // may be empty
+  std::function<void()> on_refusal;                // may be empty
+  std::string meant_host;                          // if the connection is forwarded
   uint64_t accepted = 0;  // counts the connections that the guest has accepted, from 1; else 0
 
  private:
-  Task<void> open(std::vector<std::string> hosts);
+  Task<void> open(std::vector<std::string> hosts, uint16_t port);
   Task<void> receive();
   Task<void> send();
   void breaks(const Error& error);

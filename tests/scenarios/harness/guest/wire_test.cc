@@ -32,6 +32,8 @@
 #include "scenarios/harness/guest/wire_reads.h"
 #include "scenarios/harness/guest/wire_sends.h"
 #include "scenarios/harness/guest/wire_transactions.h"
+#include "scenarios/harness/schema/samples.h"
+#include "scenarios/harness/schema/scenario.h"
 #include "tests/support/hand_ports.h"
 
 namespace faultline::scenarios {
@@ -131,7 +133,7 @@ class Witnesses : public ::testing::Test {
 TEST(RecordIds, a_result_has_the_id_of_its_input_and_of_no_other) {
   const std::vector<std::string> writers{"web", "other-web"};
   const auto follows = [&](std::string_view input, std::string_view result) {
-    return std::ranges::count(ids_in(result, writers), ids_in(input, writers).at(0)) > 0;
+    return std::ranges::count(ids_in(result, {writers}), ids_in(input, {writers}).at(0)) > 0;
   };
   EXPECT_TRUE(follows("web:5:17......", "billed-WEB:5:17"));
   EXPECT_FALSE(follows("web:5:17......", "web:5:170 other-web:5:17"));
@@ -146,8 +148,37 @@ TEST(RecordIds, a_result_has_the_id_of_its_input_and_of_no_other) {
   const std::string all =
       R"({"id":"web:1:2","a_id":1357000000} 123e4567-e89b-12d3-a456-426614174000)";
   for (size_t cut = 0; cut < all.size(); ++cut)
-    EXPECT_LE(ids_in(std::string_view(all).substr(0, cut), writers).size(), 5U);
-  EXPECT_TRUE(ids_in("12:30:45 paid 1357", writers).empty());
+    EXPECT_LE(ids_in(std::string_view(all).substr(0, cut), {writers}).size(), 5U);
+  EXPECT_TRUE(ids_in("12:30:45 paid 1357", {writers}).empty());
+}
+
+TEST(RecordIds, an_issued_number_is_found_in_each_encoding) {
+  using namespace std::string_view_literals;
+  // As Python's struct writes 1357000005, and as Protobuf and Avro specify it.
+  for (const std::string_view bytes :
+       {"\x50\xe2\x2d\x45"sv, "\x45\x2d\xe2\x50"sv, "\x00\x00\x00\x00\x50\xe2\x2d\x45"sv,
+        "\x45\x2d\xe2\x50\x00\x00\x00\x00"sv, "\x41\xd4\x38\x8b\x51\x40\x00\x00"sv,
+        "\x00\x00\x40\x51\x8b\x38\xd4\x41"sv, "\xc5\xda\x88\x87\x05"sv, "\x8a\xb5\x91\x8e\x0a"sv}) {
+    EXPECT_EQ(samples_in(std::string("ab").append(bytes), 6), std::vector<int64_t>{1'357'000'005});
+    EXPECT_TRUE(samples_in(bytes, 5).empty());
+    EXPECT_TRUE(std::ranges::any_of(kIdEncodings, [&](std::string_view encoding) {
+      return encoded_id(1'357'000'005, encoding) == bytes;
+    }));
+  }
+}
+
+TEST(Samples, have_keys_headers_and_bytes) {
+  const auto record = sample_record(
+      "{{key}} k{{id}} {{header type}} a b {{value}} {{hex:00 fF}}{{other}}", kFirstSampleId);
+  ASSERT_TRUE(record.has_value());
+  EXPECT_EQ(record->key, "k1357000000");
+  EXPECT_EQ(record->headers, (std::vector<std::pair<std::string, std::string>>{{"type", "a b"}}));
+  EXPECT_EQ(record->value, std::string("\0\xff{{other}}", 11));
+  EXPECT_FALSE(record->has_id_in_value);
+  EXPECT_EQ(sample_record(" {{id}} {{key}} ", 7)->value, " 7 {{key}} ");
+  for (const char* wrong : {"", "a", "{{key}}{{id}}", "{{id:int7}}", "{{id}}{{hex:0}}",
+                            "{{id:", "{{value}}{{id}}{{value}}", "{{id}}{{hex:}}"})
+    EXPECT_FALSE(sample_record(wrong, 7).has_value()) << wrong;
 }
 
 TEST_F(Witnesses, a_retry_is_the_same_send) {
