@@ -101,7 +101,7 @@ run_clients() {
     install_jars Flink tests/clients/engines/flink.pom.xml flink
     install_jars Spark tests/clients/engines/spark.pom.xml spark
   fi
-  install kcat
+  install kcat curl sqlite3
   install_postgresql
   if [[ ! -d build/clients/dotnet && $(uname -m) == x86_64 ]] && command -v micromamba >/dev/null; then
     micromamba create -q -y -p "$PWD/build/clients/dotnet" -c conda-forge dotnet

@@ -134,6 +134,11 @@ class Sinks(Ledger):
 
 
 class Gateways(Ledger):
+    def test_a_commit_of_unread_offsets_is_a_weakness_even_without_a_drop(self):
+        result, rows = self.review(1, "sink.py ahead", "--results", "cat rows.txt")
+        self.assertEqual((0, True), (rows["lost-response"]["dropped"], rows["lost-response"]["is_weak"]))
+        self.assertIn("commits offsets that it has not read", result["findings"][0]["text"])
+
     def test_a_gateway_is_killed_while_its_writes_wait(self):
         result, rows = self.review(1, "gateway.py broker.example:7777 hasty message.timeout.ms=600000", "--send", SEND, "--results", DECODE)
         self.assertEqual(["refused-writes", "sigterm", "kill"], [each["id"] for each in result["findings"]])

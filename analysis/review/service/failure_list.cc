@@ -260,7 +260,7 @@ class FailureList {
   // ignored.
   void fail_each_topic(const char* error, int64_t times) {
     ServiceFailure& failure = failures_.back();
-    if (healthy_.written.empty()) failure.why_not = "the service writes nothing";
+    if (healthy_.written.empty()) failure.why_not = "the service writes nothing to Kafka";
     size_t left = healthy_.written.size();
     for (const std::string& topic : healthy_.written) {
       add_error("Produce", error, times, topic);
@@ -350,7 +350,8 @@ Surroundings adapted(const Service& service, Surroundings around, const Sighting
       around.length_s = std::max(around.length_s, length_s);
     return around;
   }
-  if (!around.has_inputs) around.begin_s = seen.ready_ns / seconds(1).ns + 2;
+  // A second instance delays the first rebalance by group.initial.rebalance.delay.ms.
+  if (!around.has_inputs) around.begin_s = seen.ready_ns / seconds(1).ns + 6;
   around.has_inputs = true;
   for (const auto& [program, topics] : seen.written_by_others)
     for (const std::string& topic : topics)

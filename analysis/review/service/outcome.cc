@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <ranges>
 
+#include "analysis/review/service/failure_list.h"
+
 namespace faultline::review {
 
 namespace {
@@ -121,11 +123,11 @@ void add_moved(const Inputs& inputs, const Inputs& healthy, std::set<std::string
   }
 }
 
-uint64_t open_inputs(const Sighting& seen) {
-  uint64_t open = 0;
+uint64_t count_of(const Sighting& seen, uint32_t FollowedInput::* count) {
+  uint64_t sum = 0;
   for (const auto& [topic, inputs] : seen.inputs)
-    for (const FollowedInput& input : inputs) open += input.is_refused ? 0 : input.open;
-  return open;
+    for (const FollowedInput& input : inputs) sum += input.is_refused ? 0 : input.*count;
+  return sum;
 }
 
 void compare_own_records(const Sighting& seen, const Sighting& healthy, Insight insight,
@@ -199,6 +201,7 @@ Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insigh
   // It may have to wait for its database at first.
   const std::vector<int64_t>& work_ns = healthy.work_ns();
   Example example;
+  outcome.early_commit = seen.early_commit;
   outcome.crashes = static_cast<uint64_t>(std::ranges::count_if(
       seen.crashes_ns, [&](int64_t ns) { return work_ns.empty() || ns >= work_ns.front(); }));
   if (outcome.crashes > 0) outcome.crash = seen.crash;
@@ -224,8 +227,14 @@ Outcome outcome_of(const Sighting& seen, const Sighting& healthy, Insight insigh
   }
   if (insight == Insight::kNoResults) {
     // Some clients never commit the last record of a partition.
-    outcome.waiting -= std::min(outcome.waiting, open_inputs(healthy));
+    outcome.waiting -= std::min(outcome.waiting, count_of(healthy, &FollowedInput::open));
     if (seen.skipped > 0) outcome.dropped = seen.skipped;
+  }
+  // A group that starts at the latest offset is not owed the inputs before it.
+  const auto usual_inputs = static_cast<uint64_t>(kInputs);
+  if (outcome.inputs < usual_inputs && count_of(healthy, &FollowedInput::copies) == usual_inputs) {
+    outcome.unjudged += usual_inputs - outcome.inputs;
+    outcome.inputs = usual_inputs;
   }
   const FollowedInput* const last = last_offered(seen);
   const FollowedInput* const usual = last_offered(healthy);

@@ -29,6 +29,7 @@ struct Outcome {
   uint64_t read_again = 0;
   bool is_stuck = false;  // it never recovers
   bool refuses_last = false;
+  std::string early_commit{};  // see Sighting
   uint64_t crashes = 0;
   std::string crash{};
   int64_t delay_ns = 0;

@@ -68,7 +68,8 @@ class Examination {
       review_.untested.push_back(
           fmt::format("requests to port {} (--send)", fmt::join(healthy_.ports, " and ")));
     if (!service_.others.empty()) review_.untested.emplace_back("failures of the other programs");
-    review_.untested.emplace_back("load, power losses, the order and the contents of results");
+    review_.untested.emplace_back(
+        "load, uneven keys, power losses, the order and the contents of results");
   }
 
  private:
@@ -225,7 +226,7 @@ class Examination {
                       .scenario = failure.scenarios[i].second,
                       .outcome = outcome,
                       .is_weak = outcome.dropped > 0 || outcome.is_stuck ||
-                                 has_failed_check(outcome) ||
+                                 has_failed_check(outcome) || !outcome.early_commit.empty() ||
                                  (outcome.repeated > 0 && review_.forbids_repeats())});
     }
     if (is_unknown && std::ranges::none_of(runs, &ServiceRow::is_weak))

@@ -140,6 +140,7 @@ std::string title_of(const ServiceReview& review, const ServiceRow& row) {
                     (outcome.waiting > 0    ? ", and leaves " + share(outcome.waiting) + " waiting"
                      : outcome.refuses_last ? ", and still refuses inputs after six minutes"
                                             : ""));
+  if (!outcome.early_commit.empty()) harms.emplace_back("commits offsets that it has not read");
   if (!std::ranges::all_of(outcome.checks, &CheckEnd::has_passed))
     harms.emplace_back("fails its check");
   return fmt::format("If {}{}{}, {} {}.", row.text, row.where.empty() ? "" : " ", row.where,
@@ -160,6 +161,8 @@ Lines details_of(const ServiceReview& review, const ServiceRow& row) {
     lines.emplace_back("repeats", review.healthy.has_transactions
                                       ? "count because the service uses transactions"
                                       : "count because of --exactly-once");
+  if (!row.outcome.early_commit.empty())
+    lines.emplace_back("commit", row.outcome.early_commit + "; a restart then skips inputs");
   if (row.outcome.crashes > 0) lines.emplace_back("crash", row.outcome.crash);
   for (const CheckEnd& check : row.outcome.checks)
     if (!check.has_passed)
@@ -182,7 +185,8 @@ std::vector<std::string> assumptions_of(const ServiceReview& review) {
     if (const size_t used = kEarlyInputs / review.around.fed.size(); samples.size() > used)
       all.push_back(fmt::format("the first {} of {} samples stand for all", used, samples.size()));
   for (const ServiceRow& row : review.rows)
-    if (row.runs > 1) all.push_back(fmt::format("{} shows the worst of {} runs", row.id, row.runs));
+    if (row.runs > 1)
+      all.push_back(fmt::format("{} shows the worst of {} runs, {}", row.id, row.runs, row.where));
   return all;
 }
 

@@ -273,6 +273,9 @@ Sighting sight(const Service& service, const std::string& scenario, bool is_tria
     if (each.client == service.main.name) seen.places[each.place] = each.middle.ns;
   for (check::ClientAccount& client : result.report.account)
     add_account(service, habits, client, seen);
+  if (const check::PropertyResult* const skips = result.report.property("Gp6");
+      skips != nullptr && !skips->findings.empty() && skips->violations > 0)
+    seen.early_commit = skips->findings.front().observed;
   add_stories(habits.stories, result, seen);
   shift_times(result.begin.ns, seen);
   return seen;

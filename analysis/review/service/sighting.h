@@ -81,8 +81,9 @@ struct Sighting {
   bool is_followed = false;
   bool is_listed = false;  // the list has a result
   std::string list_error{};
-  std::string list_line{};  // the last one that the command printed
-  std::string refusal{};    // how --send last failed
+  std::string list_line{};     // the last one that the command printed
+  std::string refusal{};       // how --send last failed
+  std::string early_commit{};  // how it has committed an offset that it had not read
   uint64_t skipped = 0;
   uint64_t read_again = 0;
   int64_t delay_ns = 0;

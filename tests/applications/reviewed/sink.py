@@ -25,4 +25,4 @@ while True:
             file.writelines(rows)
         rows, due = [], time.time() + (25 if "buffers" in sys.argv else 0)
     if record and not record.error() and "latest" not in sys.argv:
-        consumer.commit(record)
+        consumer.commit(offsets=[TopicPartition(record.topic(), record.partition(), record.offset() + (2 if "ahead" in sys.argv else 1))])
