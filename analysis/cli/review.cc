@@ -4,8 +4,10 @@
 #include <cerrno>
 #include <filesystem>
 #include <random>
+#include <ranges>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sys/stat.h>
 
 #include "analysis/cli/file_bytes.h"
@@ -15,16 +17,20 @@
 #include "analysis/cli/review_options.h"
 #include "analysis/cli/service_options.h"
 #include "analysis/cli/waiting_line.h"
+#include "analysis/deployment/identity.h"
 #include "analysis/deployment/machine/base.h"
 #include "analysis/deployment/machine/folders.h"
+#include "analysis/deployment/read/signs.h"
 #include "analysis/review/alarms.h"
 #include "analysis/review/change/compare.h"
+#include "analysis/review/change/differences.h"
 #include "analysis/review/change/patch.h"
 #include "analysis/review/findings.h"
 #include "analysis/review/output.h"
 #include "analysis/review/read/read.h"
 #include "analysis/support/output/shell_text.h"
 #include "broker/runtime/client_settings.h"
+#include "scenarios/harness/schema/json_tree.h"
 
 namespace faultline::cli {
 
@@ -48,6 +54,7 @@ Result<review::Deployment> running_cluster(const ReviewOptions& options, const C
 struct Described : review::Reading {
   std::vector<review::RuleFile> rules{};
   std::vector<deployment::Acceptance> accepted{};
+  std::vector<std::string> ignored{};
 };
 
 Described read_view(const deployment::View& whole, const ReviewOptions& options,
@@ -67,15 +74,22 @@ Described read_view(const deployment::View& whole, const ReviewOptions& options,
     append(all.errors, input.errors);
     append(all.accepted, input.accepted);
     append(all.skipped, input.skipped);
+    append(all.ignored, input.ignored);
     if (input.files.empty() && !input.errors.empty()) continue;
     for (review::RuleFile& each : review::find_rule_files(input.files))
       if (std::ranges::count(rules, each.path, &review::RuleFile::path) == 0)
         rules.push_back(std::move(each));
     for (const auto& [name, text] : sets) input.sets[name] = text;
     review::Reading own =
-        review::read_deployments(std::move(input.files), input.sets, running, machine);
-    for (review::Deployment& each : own.deployments)
-      if (!input.environment.empty()) each.environment = input.environment;
+        review::read_deployments(std::move(input.files), input.sets, running, machine,
+                                 /*is_declared=*/!input.environment.empty() || paths.size() > 1);
+    for (auto* clusters : {&own.deployments, &own.guesses})
+      for (review::Deployment& each : *clusters)
+        if (!input.environment.empty()) each.environment = input.environment;
+    append(all.guesses, std::move(own.guesses));
+    append(all.units, std::move(own.units));
+    all.unplaced.merge(own.unplaced);
+    all.proposal.merge(own.proposal);
     std::erase_if(own.errors, [&](const std::string& each) {
       return each.starts_with("--set: nothing") &&
              sets.contains(each.substr(each.rfind(' ') + 1)) && ++unused[each] < inputs.size();
@@ -97,6 +111,47 @@ std::string root_of_patch(const std::string& path) {
                                                : there.substr(0, there.rfind('/'));
 }
 
+// The paths are relative to the reviewed folder, to which the file belongs.
+std::string declaration_of(const Described& described, const std::vector<std::string>& paths) {
+  if (described.unplaced.empty()) return {};
+  const std::string folder =
+      paths.size() == 1 && deployment::View().is_folder(paths[0]) ? paths[0] : ".";
+  const auto quoted = [&](const std::string& path) {
+    const std::string own = (fs::path(".") / path)
+                                .lexically_normal()
+                                .lexically_proximate(fs::path(folder).lexically_normal());
+    return deployment::matches(own, R"(\A[\w./][\w./-]*\z)") ? own : scenarios::json_quoted(own);
+  };
+  std::string text = fmt::format(
+      "# For {}. Delete each path that an environment does not deploy.\nenvironments:\n",
+      one_line(deployment::as_folder(folder) + deployment::kListName));
+  for (const auto& [name, roots] : described.proposal)
+    text += fmt::format("  {}: [{}]\n", quoted(name),
+                        fmt::join(roots | std::views::transform(quoted), ", "));
+  return text;
+}
+
+void add_change(const Described& before, const Described& present, const deployment::View& base,
+                review::Player& player, review::Reviews& reviews) {
+  std::map<std::string, bool> known;
+  const auto has_changed = [&](const std::string& path) {
+    constexpr size_t kBytesMax = size_t{64} << 20;
+    const auto text = [&](const deployment::View& view) {
+      return view.is_file(path) ? "+" + view.read_beginning(path, kBytesMax).value_or("") : "";
+    };
+    const auto [answer, is_new] = known.try_emplace(path);
+    if (is_new) answer->second = text(base) != text({});
+    return answer->second;
+  };
+  judge_unread(before, present, has_changed, reviews);
+  for (const std::string& path : present.ignored)
+    if (std::ranges::count(before.ignored, path) == 0)
+      reviews.differences.push_back({.id = "ignore",
+                                     .text = "the review now ignores " + path,
+                                     .home = deployment::kListName});
+  add_change(before.deployments, present.deployments, player, reviews);
+}
+
 // What the options supply.
 struct Supplied {
   std::map<std::string, std::string> sets;
@@ -113,8 +168,8 @@ std::string add_clusters(const ReviewOptions& options, Supplied& supplied, const
     cluster ? running.push_back(*cluster)
             : reviews.errors.push_back(options.bootstrap + ": " + cluster.error().detail);
   }
-  const Result<deployment::View> base = options.base.empty()
-                                            ? deployment::View()
+  const Result<deployment::Base> base = options.base.empty()
+                                            ? deployment::Base()
                                             : deployment::view_of_base(options.base, options.paths);
   if (!base)
     reviews.errors.push_back(fmt::format("--base {}: {}", options.base, base.error().detail));
@@ -123,7 +178,12 @@ std::string add_clusters(const ReviewOptions& options, Supplied& supplied, const
     return read_view(view, options, supplied.sets, running);
   };
   const Described present = read({});
-  reviews = {.errors = present.errors, .skipped = present.skipped, .base = options.base};
+  reviews = {.errors = present.errors,
+             .skipped = present.skipped,
+             .unplaced = present.unplaced,
+             .proposal = declaration_of(present, options.paths),
+             .base = options.base,
+             .base_name = base->name};
   WaitingLine line(console);
   review::Player player(jobs_or_all(options.jobs), [&](size_t runs) {
     line.show([&](int64_t ms) {
@@ -136,18 +196,21 @@ std::string add_clusters(const ReviewOptions& options, Supplied& supplied, const
     for (const review::Review& each : reviews.clusters)
       std::ranges::move(effects_of({}, each), std::back_inserter(reviews.effects));
   } else {
-    const Described before = read(*base);
-    reviews.base_errors = before.errors;
-    std::erase_if(reviews.base_errors, [&](const std::string& each) {
-      return std::ranges::count(present.errors, each) > 0;
-    });
-    add_change(before.deployments, present.deployments, player, reviews);
+    add_change(read(base->view), present, base->view, player, reviews);
   }
   std::ranges::copy(present.accepted, std::back_inserter(supplied.accepted));
+  accept(reviews, supplied.accepted);
+  add_guesses(present.guesses, supplied.accepted, player, reviews);
   accept(reviews, supplied.accepted);
   add_alarms(present.rules, supplied.labels, reviews);
   std::set<std::string> unread;
   for (const std::string& error : reviews.errors) unread.insert(error.substr(0, error.find(':')));
+  for (const review::Difference& each : reviews.differences)
+    if (each.kind == review::Difference::kBlocking && !each.is_accepted) {
+      reviews.errors.push_back(fmt::format("{}: not judged: {}; --accept {} passes it",
+                                           each.at.place(), each.text, each.id));
+      unread.insert(each.at.file);
+    }
   for (review::Review& each : reviews.clusters) each.unread.assign(unread.begin(), unread.end());
   return options.patch.empty()
              ? ""
@@ -190,10 +253,8 @@ std::string service_text(const review::ServiceReview& review, const Console& con
                           console.styled(Style::kBold, wrapped(one_line(title_of(review, row)),
                                                                console.columns, 3)),
                           lines_text(details_of(review, row), 2, console));
-  review::Lines replays;
-  for (const review::ServiceRow& row : review.rows)
-    if (!row.is_weak) replays.emplace_back("replay", row.replay);
-  return text + "\n" + lines_text(limits_of(review), 0, console) + lines_text(replays, 0, console);
+  return text + "\n" + lines_text(limits_of(review), 0, console) +
+         lines_text({{"replay", review.rows[0].replay + "   # likewise for each id"}}, 0, console);
 }
 
 // The review quotes what the programs have printed.
@@ -253,44 +314,84 @@ bool add_service(review::Service service, const ReviewOptions& options, const Co
   return true;
 }
 
-std::string review_text(const review::Review& review, const ReviewOptions& options,
-                        const Console& console) {
+// Prints one headline for each group of equal environments, and then each finding once.
+std::string clusters_text(const review::Reviews& reviews, const ReviewOptions& options,
+                          const Console& console) {
+  constexpr size_t kDetailedMax = 4;  // findings
   std::string text;
-  const auto add = [&](const review::Lines& lines, size_t indent) {
-    text += lines_text(lines, indent, console);
-  };
-  add(headline_of(review), 0);
-  if (!review.findings.empty() &&
-      std::ranges::all_of(review.findings, &review::Finding::is_repeated))
-    return text;
-  for (const review::Finding& finding : review.findings) {
-    if (finding.is_repeated) continue;
-    text += fmt::format("\n{:<2} {}\n", finding.number,
-                        console.styled(Style::kBold, wrapped(one_line(title_of(review, finding)),
-                                                             console.columns, 3)));
-    add(details_of(review, finding), 2);
-    if (!options.out.empty())
-      text += fmt::format("  replay    faultline run {}\n",
-                          shell_quoted(fmt::format("{}/{}.json", options.out, finding.number)));
+  std::map<std::string, std::vector<std::string>> homes;
+  std::vector<std::pair<std::string, review::Lines>> heads;
+  size_t count = 0;
+  for (const review::Review& review : reviews.clusters) {
+    review::Lines head = headline_of(review);
+    std::set<size_t> numbers;
+    for (const review::Finding& each : review.findings) numbers.insert(each.number);
+    count = std::max(count, numbers.empty() ? 0 : *numbers.rbegin());
+    std::erase_if(head, [](const auto& line) { return line.first == "  same as"; });
+    const std::string key = fmt::format("{} {} {} {} {}", head[0].first, numbers, review.is_rollout,
+                                        review.deployment.nodes.size(), review.deployment.format);
+    if (!heads.empty())
+      head[0].second = head[0].second.substr(0, head[0].second.find("; not read: "));
+    if (homes[key].empty()) heads.emplace_back(key, std::move(head));
+    homes[key].push_back(home_of(review.deployment));
   }
-  text += "\n";
-  add(limits_of(review), 0);
-  return text;
+  for (auto& [key, head] : heads) {
+    if (const std::vector<std::string>& all = homes[key]; all.size() > 1)
+      head.emplace_back("  also", check::list_text({all.begin() + 1, all.end()}));
+    text += lines_text(head, 0, console);
+  }
+  for (const review::Review& review : reviews.clusters)
+    for (const review::Finding& finding : review.findings) {
+      if (finding.is_repeated) continue;
+      review::Lines details = details_of(review, finding);
+      if (reviews.clusters.size() > 1 && finding.homes.size() == 1)
+        details.insert(details.begin(), {"in", finding.homes[0]});
+      if (count > kDetailedMax)
+        std::erase_if(details, [](const auto& line) {
+          return deployment::matches(line.first, "^(also|seen|if live)$");
+        });
+      if (!options.out.empty())
+        details.emplace_back(
+            "replay", "faultline run " +
+                          shell_quoted(fmt::format("{}/{}.json", options.out, finding.number)));
+      text += fmt::format("\n{:<2} {}\n{}", finding.number,
+                          console.styled(Style::kBold, wrapped(one_line(title_of(review, finding)),
+                                                               console.columns, 3)),
+                          lines_text(details, 2, console));
+    }
+  return reviews.clusters.empty()
+             ? ""
+             : text + "\n" + lines_text(review::limits_of(reviews.clusters), 0, console);
+}
+
+// More than a few errors with one reason share a line.
+void print_errors(const review::Reviews& reviews, const Console& console) {
+  constexpr size_t kEachMax = 3;
+  const auto reason_of = [](const std::string& error) {
+    return error.substr(std::min(error.size(), error.find(": ")));
+  };
+  std::map<std::string, std::vector<std::string>> places;
+  for (const std::string& error : reviews.errors)
+    places[reason_of(error)].push_back(error.substr(0, error.find(": ")));
+  for (const std::string& error : reviews.errors) {
+    std::vector<std::string>& all = places[reason_of(error)];
+    if (all.empty()) continue;
+    const bool was_read =
+        error.contains(": not judged: ") || std::ranges::count(reviews.service.errors, error) > 0;
+    console.complain(fmt::format(
+        "{} {}\n", console.styled_err(Style::kRed, was_read ? "UNKNOWN" : "UNREADABLE"),
+        one_line(all.size() > kEachMax ? check::list_text(std::exchange(all, {})) + reason_of(error)
+                                       : error)));
+  }
 }
 
 void print_reviews(const review::Reviews& reviews, const ReviewOptions& options,
                    const Console& console) {
-  for (const std::string& error : reviews.errors) {
-    const bool is_of_service = std::ranges::count(reviews.service.errors, error) > 0;
-    console.complain(fmt::format(
-        "{} {}\n", console.styled_err(Style::kRed, is_of_service ? "UNKNOWN" : "UNREADABLE"),
-        one_line(error)));
-  }
+  print_errors(reviews, console);
+  if (options.patch == "-") return;
   if (options.json) return console.print(json_of(reviews));
-  for (const review::Review& review : reviews.clusters)
-    console.print((&review == reviews.clusters.data() ? "" : "\n\n") +
-                  review_text(review, options, console));
-  console.print(lines_text(change_of(reviews), 0, console));
+  console.print(clusters_text(reviews, options, console) +
+                lines_text(change_of(reviews), 0, console));
   if (!reviews.skipped.empty())
     console.print(lines_text({{"skipped", check::list_text(reviews.skipped)}}, 0, console));
   if (!reviews.service.rows.empty())
@@ -298,8 +399,9 @@ void print_reviews(const review::Reviews& reviews, const ReviewOptions& options,
                   service_text(reviews.service, console));
   else if (reviews.is_weak() && options.out.empty())
     console.print(
-        "next      --patch FILE writes repairs, -o FOLDER scenarios, and --page FILE draws each "
-        "failure\n");
+        fmt::format("next      {}-o FOLDER writes scenarios, and --page FILE draws each failure\n",
+                    options.patch.empty() ? "--patch FILE writes repairs, " : ""));
+  if (!reviews.proposal.empty()) console.print("\n" + reviews.proposal);
 }
 
 bool save_scenarios(const review::Reviews& reviews, const std::string& folder,
@@ -348,7 +450,11 @@ Exit review_verb(const ReviewOptions& options, const Console& console) {
                         std::tuple(options.page, Content::kPage, &review::page_of)};
   for (const auto& [path, content, write] : outputs)
     if (!path.empty() && !can_save(path, content, console)) return Exit::kNoInput;
-  if (!options.patch.empty() && !can_save(options.patch, Content::kReview, console))
+  if (options.patch == "-" && options.json)
+    return refuse(console, Exit::kBadUsage, "--patch - and --json both need the standard output")
+        .error();
+  if (!options.patch.empty() && options.patch != "-" &&
+      !can_save(options.patch, Content::kReview, console))
     return Exit::kNoInput;
   accepted.resize(options.accepted.size());
   for (size_t i = 0; i < accepted.size(); ++i) accepted[i].weakness = options.accepted[i];
@@ -366,7 +472,9 @@ Exit review_verb(const ReviewOptions& options, const Console& console) {
   print_reviews(reviews, options, console);
   for (const auto& [path, content, write] : outputs)
     if (!path.empty() && !save(path, content, write(reviews), console)) return Exit::kNoInput;
-  if (!patch.empty() && !save(options.patch, Content::kReview, patch, console))
+  if (options.patch == "-")
+    console.print_raw(patch);
+  else if (!patch.empty() && !save(options.patch, Content::kReview, patch, console))
     return Exit::kNoInput;
   if (!options.out.empty() && !save_scenarios(reviews, options.out, console)) return Exit::kNoInput;
   return reviews.is_weak()        ? Exit::kViolated

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,10 @@ struct Value {
 
 using Settings = std::map<std::string, Value, std::less<>>;  // by Kafka's names
 
+// The files and folders with which a deployment begins, as faultline-review.yaml would list them.
+// Things with equal roots are deployed together. Empty: no reference leads to the thing.
+using Roots = std::vector<std::string>;
+
 struct Node {
   bool is_durable() const { return storage.key.empty(); }
 
@@ -45,6 +50,8 @@ struct Node {
   std::vector<Value> volumes{};  // each text identifies a place of its log
   Value mount{};                 // what the last of them is on, if that is set in another line
   Value storage_class{};         // the platform cannot change this in a running cluster
+  Settings volume_classes{};     // nor these, by the id of a volume
+  Settings others{};             // see Deployment
   enum Fate : uint8_t { kStays, kEmptied, kRemoved } fate = kStays;  // in a rollout
 };
 
@@ -55,6 +62,10 @@ struct Topic {
   std::vector<std::vector<size_t>> placement{};  // the nodes of each partition, if they are known
   Settings former{};                             // in a rollout: the values that `config` replaces
   bool is_reassigned = false;                    // by its tool, if `replicas` changes
+  bool is_internal = false;                      // of a component such as Connect
+  Value resource{};                              // its tool deletes the topic together with this
+  int partitions = 0;                            // if its tool replaces the topic to get fewer
+  Settings others{};                             // see Deployment
 };
 
 struct Client {
@@ -63,6 +74,7 @@ struct Client {
   Settings config{};
   std::vector<std::string> topics{};
   std::vector<std::string> assumed{};
+  Roots roots{};
 };
 
 struct Deployment {
@@ -82,6 +94,10 @@ struct Deployment {
   std::multimap<std::string, Value> written{};  // `settings` as each broker has them
   Value transactions{};         // a sign of transactions whose producer is not in the files
   bool drains_brokers = false;  // its operator moves their replicas before it removes them
+  bool is_assumed = false;      // no file describes its brokers
+  Roots roots{};
+  std::set<std::string> inputs{};  // the files that were read for it
+  Settings others{};  // what no simulation uses; only a change of it is reported, by its key
 };
 
 struct File {
@@ -99,6 +115,10 @@ struct Reading {
   std::vector<Deployment> deployments;
   std::vector<std::string> errors;   // unread input; each begins with its file and line
   std::vector<std::string> skipped;  // files that mention Kafka, and set nothing that matters
+  std::vector<std::set<std::string>> units;  // files that were read together
+  std::set<std::string> unplaced;            // files that fit several clusters, or none
+  std::vector<Deployment> guesses;           // each cluster with all of those that fit it
+  std::map<std::string, Roots> proposal;     // environments that would place them
 };
 
 }  // namespace faultline::deployment

@@ -26,6 +26,7 @@ std::string behavior_of(const Deployment& deployment) {
   for (const Node& node : deployment.nodes) {
     parts.insert(fmt::format("node {} {} {} {} {} {}", node.name, node.is_broker, node.votes,
                              node.is_durable(), node.rack.text, node.storage_class.text));
+    add(node.name + " classes", node.volume_classes);
     for (const Value& volume : node.volumes) parts.insert(node.name + " on " + volume.text);
   }
   for (const Topic& topic : deployment.topics)

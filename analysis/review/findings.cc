@@ -140,6 +140,9 @@ std::vector<Acceptance> accept(Reviews& reviews, const std::vector<Acceptance>& 
   for (Review& review : reviews.clusters) acceptor.accept(review);
   for (ServiceRow& row : reviews.service.rows)
     row.is_accepted = row.is_weak && acceptor.rule_for({}, row.id, row.outcome.topics) != nullptr;
+  for (Difference& each : reviews.differences)
+    each.is_accepted |= acceptor.rule_for({.file = each.home, .space = each.space}, each.id,
+                                          each.topics) != nullptr;
   std::vector<Acceptance> unused;
   std::ranges::copy_if(rules, std::back_inserter(unused),
                        [&](const Acceptance& each) { return !acceptor.used.contains(&each); });

@@ -6,6 +6,8 @@
 
 #include "analysis/deployment/identity.h"
 #include "analysis/deployment/machine/view.h"
+#include "analysis/deployment/read/signs.h"
+#include "analysis/deployment/read/sources.h"
 #include "analysis/explain/report/charts.h"
 #include "analysis/review/change/rollout.h"
 #include "analysis/review/output.h"
@@ -76,6 +78,32 @@ Json finding_json(const Review& review, const Finding& finding) {
   std::set<std::string> seen;
   for (const Value& each : finding.repair.causes)
     if (seen.insert(each.key + each.place()).second) json["causes"].push_back(value_json(each));
+  return json;
+}
+
+// It has the fields of any finding.
+Json difference_json(const Difference& difference) {
+  Json json = value_json(difference.at);
+  for (const char* key :
+       {"number", "cluster", "kafka_setting", "failure", "repair", "reason", "if_live", "value"})
+    json[key] = nullptr;
+  json.update({{"id", difference.id},
+               {"text", difference.text},
+               {"level", difference.kind == Difference::kNote      ? "note"
+                         : difference.kind == Difference::kWarning ? "warning"
+                                                                   : "error"},
+               {"environment", difference.home},
+               {"environments", Json::array({difference.home})},
+               {"topic", difference.topics.empty() ? Json() : Json(*difference.topics.begin())},
+               {"topics", difference.topics},
+               {"accepted", difference.is_accepted},
+               {"new", true},
+               {"patched", false},
+               {"lost", 0},
+               {"acked", 0},
+               {"waited_ms", 0},
+               {"alerts", Json::array()},
+               {"causes", Json::array()}});
   return json;
 }
 
@@ -157,8 +185,15 @@ std::string encoded(std::string_view text, std::string_view plain, std::string_v
   return safe;
 }
 
+// A command in backticks stays one, unless it has a sign that could end it or a cell of a table.
 std::string in_markdown(std::string_view text) {
-  return encoded(text, " .,:;/()-='", "&#{};", true);
+  std::string safe;
+  for (std::string code; !(code = deployment::capture(text, R"((`[\w .,:/=-]+`))")).empty();) {
+    const size_t at = text.find(code);
+    safe += encoded(text.substr(0, at), " .,:;/()-='", "&#{};", true) + code;
+    text.remove_prefix(at + code.size());
+  }
+  return safe + encoded(text, " .,:;/()-='", "&#{};", true);
 }
 
 // In a message of SARIF, brackets make a link.
@@ -255,14 +290,16 @@ std::string in_xml(std::string_view text) {
 }  // namespace
 
 std::string json_of(const Reviews& reviews) {
-  Json json = {{"verdict", reviews.verdict()},
-               {"rules", "kafka-4.4"},
-               {"errors", reviews.errors},
-               {"skipped", reviews.skipped}};
+  Json json = {{"verdict", reviews.verdict()},   {"rules", "kafka-4.4"},
+               {"errors", reviews.errors},       {"skipped", reviews.skipped},
+               {"not_placed", reviews.unplaced}, {"declaration", or_null(reviews.proposal)}};
   for (const char* key : {"read", "findings", "survives", "assumed", "untested"})
     json[key] = Json::array();
   if (!reviews.base.empty())
     json.update({{"base", reviews.base},
+                 {"base_used", reviews.base_name},
+                 {"unread", reviews.still_unread},
+                 {"not_judged", Json::array()},
                  {"base_errors", reviews.base_errors},
                  {"unchanged", reviews.unchanged},
                  {"removed", reviews.removed},
@@ -290,6 +327,9 @@ std::string json_of(const Reviews& reviews) {
       for (const std::string& note : notes)
         json[key].push_back(reviews.clusters.size() == 1 ? note : deployment.name + ": " + note);
   }
+  for (const Difference& each : reviews.differences)
+    json[each.kind == Difference::kWarning ? "findings" : "not_judged"].push_back(
+        difference_json(each));
   if (!reviews.service.service.main.name.empty()) json["failures"] = Json::array();
   if (!reviews.service.rows.empty()) add_service(reviews.service, json);
   return dumped(json);
@@ -374,6 +414,8 @@ std::string markdown_of(const Reviews& reviews) {
   text += effects_markdown(reviews);
   for (const auto& [label, line] : change_of(reviews))
     text += fmt::format("\n**{}** {}\n", label, in_markdown(line));
+  for (const std::string& line : deployment::split(reviews.proposal, "\n")) text += "\n    " + line;
+  if (!reviews.proposal.empty()) text += "\n";
   for (const Review& review : reviews.clusters) {
     const Lines head = headline_of(review);
     add(fmt::format("## {}: {}", head[0].first, in_markdown(head[0].second)),
@@ -382,7 +424,7 @@ std::string markdown_of(const Reviews& reviews) {
       if (!finding.is_repeated)
         add(fmt::format("### {}. {}", finding.number, in_markdown(title_of(review, finding))),
             details_of(review, finding));
-    add("<details><summary>Scope</summary>", limits_of(review));
+    add("<details><summary>Scope</summary>", limits_of({&review, 1}));
     text += "\n</details>\n";
   }
   const ServiceReview& service = reviews.service;

@@ -2,6 +2,8 @@
 // The result of reviews, in words and in the formats of other programs.
 #pragma once
 
+#include <span>
+
 #include "analysis/review/review.h"
 
 namespace faultline::review {
@@ -9,12 +11,12 @@ namespace faultline::review {
 using Lines = std::vector<std::pair<std::string, std::string>>;  // labels and texts
 
 Lines headline_of(const Review& review);  // the verdict, and what was read
-Lines change_of(const Reviews& reviews);  // the clusters that were not compared with the base
+Lines change_of(const Reviews& reviews);  // what was not simulated, and the base
 std::vector<std::string> first_topics(const Review& review,
                                       const Finding& finding);       // of its title
 std::string title_of(const Review& review, const Finding& finding);  // "If b1 loses power, ..."
 Lines details_of(const Review& review, const Finding& finding);
-Lines limits_of(const Review& review);  // what survives, was assumed, and was not tested
+Lines limits_of(std::span<const Review> reviews);  // what survives, was assumed, and was not tested
 std::vector<std::string> survivors_of(const Review& review);
 std::vector<std::string> files_of(const Review& review);
 

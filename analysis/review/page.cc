@@ -77,7 +77,10 @@ std::string page_of(const Reviews& reviews) {
       charts += fmt::format(R"(<figure id="chart-{}"><h2>All clients, if {}</h2>{}</figure>)",
                             ++chart, failure, trial.chart);
       html += "<tr><th>" + failure;
-      for (const Subject subject : review.subjects()) html += cell_html(trial, subject, chart);
+      for (const Subject subject : review.subjects())
+        html += review.rejected.contains(review.name_of(subject))
+                    ? "<td><span>not tested</span>"
+                    : cell_html(trial, subject, chart);
     }
     html += "</table></div>" + charts;
     html += list_html({head.begin() + 2, head.end()});
@@ -86,9 +89,10 @@ std::string page_of(const Reviews& reviews) {
         html +=
             fmt::format("<h2>{}. {}</h2>{}", finding.number, html_text(title_of(review, finding)),
                         list_html(details_of(review, finding)));
-    html += list_html(limits_of(review));
+    html += list_html(limits_of({&review, 1}));
   }
-  return html + list_html(change_of(reviews)) + "</html>\n";
+  return html + list_html(change_of(reviews)) + "<pre>" + html_text(reviews.proposal) +
+         "</pre></html>\n";
 }
 
 }  // namespace faultline::review

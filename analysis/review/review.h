@@ -85,6 +85,23 @@ struct Effect {
   std::string after{};
 };
 
+// A difference to the base that no simulation judges.
+struct Difference {
+  // A note is only printed, and a warning is also a finding. Unless it is accepted, one that
+  // concerns what a running cluster has stored, or may hide a weakness, leaves the review without a
+  // verdict.
+  enum Kind : uint8_t { kBlocking, kWarning, kNote };
+
+  Kind kind = kNote;
+  std::string id{};  // for --accept
+  std::string text{};
+  std::string home{};  // of its cluster
+  std::string space{};
+  Value at{};
+  std::set<std::string> topics{};
+  bool is_accepted = false;
+};
+
 struct Reviews {
   bool is_weak() const;
   std::string_view verdict() const {
@@ -99,8 +116,13 @@ struct Reviews {
   ServiceReview service{};  // without rows if there is none
   std::vector<std::string> errors{};
   std::vector<std::string> skipped{};
+  std::set<std::string> unplaced{};
+  std::string proposal{};  // for faultline-review.yaml
   std::string base{};
-  std::vector<std::string> unchanged{};  // homes of clusters
+  std::string base_name{};  // the revision that was used
+  std::vector<Difference> differences{};
+  std::vector<std::string> still_unread{};  // errors that the change cannot be in
+  std::vector<std::string> unchanged{};     // homes of clusters
   std::vector<std::string> removed{};
   std::vector<std::string> base_errors{};
   std::vector<Effect> effects{};  // with a base, only those that differ

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The sentences that all formats share.
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -116,6 +117,29 @@ std::string harm_text(const Review& review, const Finding& finding) {
                      check::length_text(damage.waited_ms * 1'000'000));
 }
 
+// Repeats what was understood, so that a misreading shows.
+std::string summary_of(const Deployment& deployment) {
+  const auto nodes = [&](bool Node::* role) {
+    return static_cast<size_t>(std::ranges::count_if(
+        deployment.nodes, [&](const Node& each) { return each.*role && each.can_fail; }));
+  };
+  std::vector<std::string> parts;
+  if (!deployment.is_assumed)
+    parts.push_back(counted(nodes(&Node::is_broker), "broker", "brokers") +
+                    (nodes(&Node::votes) == 0
+                         ? ""
+                         : ", " + counted(nodes(&Node::votes), "controller", "controllers")));
+  std::map<std::string, std::vector<std::string>> topics;  // by their replication factor
+  for (const Topic& topic : deployment.topics) topics[topic.replicas.text].push_back(topic.name);
+  for (const auto& [replicas, names] : topics)
+    parts.push_back(fmt::format("{}: replication factor {}", check::list_text(names), replicas));
+  std::set<std::string> acks;
+  for (const Client& each : deployment.clients)
+    if (each.writes)
+      acks.insert(each.config.contains("acks") ? each.config.at("acks").text : "all");
+  return fmt::format("{}; acks={}", fmt::join(parts, "; "), fmt::join(acks, " and "));
+}
+
 }  // namespace
 
 std::vector<std::string> first_topics(const Review& review, const Finding& finding) {
@@ -133,6 +157,9 @@ std::vector<std::string> files_of(const Review& review) {
   for (const Node& node : deployment.nodes) files.insert(node.rack.file);
   for (const Topic& topic : deployment.topics) files.insert(topic.replicas.file);
   for (const Client& client : deployment.clients) files.insert(client.file);
+  for (const Node& node : deployment.nodes) files.insert(node.copies.file);
+  if (deployment.format == "Strimzi")
+    files.insert(deployment.inputs.begin(), deployment.inputs.end());
   files.insert(review.rule_files.begin(), review.rule_files.end());
   std::vector<std::string> list{deployment.file};
   std::ranges::copy_if(files, std::back_inserter(list), [&](const std::string& each) {
@@ -152,17 +179,20 @@ Lines headline_of(const Review& review) {
                                                            : "SOUND";
   Lines lines = {
       {verdict,
-       fmt::format(
-           "{} in {}{}, {}{}{}", findings_text(review), review.is_rollout ? "the rollout to " : "",
-           counted(static_cast<size_t>(std::ranges::count_if(deployment.nodes, &Node::can_fail)),
-                   "node", "nodes"),
-           counted(deployment.topics.size(), "topic", "topics"),
-           deployment.environment.empty() ? "" : " of " + deployment.environment,
-           review.unread.empty() ? "" : "; not read: " + check::list_text(review.unread))},
+       fmt::format("{} in {}{}, {}{}{}", findings_text(review),
+                   review.is_rollout ? "the rollout to " : "",
+                   deployment.is_assumed ? "an assumed cluster"
+                                         : counted(static_cast<size_t>(std::ranges::count_if(
+                                                       deployment.nodes, &Node::can_fail)),
+                                                   "node", "nodes"),
+                   counted(deployment.topics.size(), "topic", "topics"),
+                   deployment.environment.empty() ? "" : " of " + deployment.environment,
+                   review.unread.empty() ? "" : "; not read: " + check::list_text(review.unread))},
       {"  read",
-       fmt::format("{}: {}{}{}", check::list_text(files_of(review)), deployment.format,
+       fmt::format("{}: {}{}{}; {}", check::list_text(files_of(review)), deployment.format,
                    deployment.name == deployment.file ? "" : " (" + deployment.name + ")",
-                   deployment.space.empty() ? "" : " in the namespace " + deployment.space)}};
+                   deployment.space.empty() ? "" : " in the namespace " + deployment.space,
+                   summary_of(deployment))}};
   std::vector<std::string> known;
   std::vector<std::string> repeated;
   for (const Finding& each : review.known) add_once(known, each.repair.id);
@@ -176,16 +206,30 @@ Lines headline_of(const Review& review) {
 
 Lines change_of(const Reviews& reviews) {
   Lines lines;
-  if (!reviews.unchanged.empty())
-    lines.emplace_back(
-        "UNCHANGED",
-        fmt::format("since {} in the settings that the review uses, and not simulated: {}",
-                    reviews.base, check::list_text(reviews.unchanged)));
-  if (!reviews.removed.empty())
-    lines.emplace_back("REMOVED", "from what was read: " + check::list_text(reviews.removed));
-  if (!reviews.base_errors.empty())
-    lines.emplace_back(
-        "base", "what was not read there counts as new: " + check::list_text(reviews.base_errors));
+  const auto add = [&](const char* label, const std::string& start, const auto& names) {
+    if (!names.empty())
+      lines.emplace_back(label, start + check::list_text({names.begin(), names.end()}));
+  };
+  add("UNCHANGED", "in the settings that the review simulates: ", reviews.unchanged);
+  add("REMOVED", "from what was read: ", reviews.removed);
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>>
+      homes;  // by label and text
+  for (const Difference& each : reviews.differences)
+    if (each.kind != Difference::kBlocking || each.is_accepted)
+      homes[{each.is_accepted                    ? "accepted"
+             : each.kind == Difference::kWarning ? "WARNING"
+                                                 : "changed",
+             (each.kind == Difference::kNote ? "but not judged: " : "") + each.text}]
+          .push_back(each.home);
+  for (const auto& [line, names] : homes)
+    lines.emplace_back(line.first, fmt::format("{} ({})", line.second, check::list_text(names)));
+  std::set<std::string> unread;
+  for (const std::string& error : reviews.still_unread)
+    unread.insert(error.substr(0, error.find(": ")));
+  add("unread", "but not part of the change: ", unread);
+  add("unplaced", "no reference says which cluster these are for, so they are not placed in any: ",
+      reviews.unplaced);
+  if (!reviews.base.empty()) lines.emplace_back("base", reviews.base_name);
   return lines;
 }
 
@@ -269,12 +313,24 @@ std::vector<std::string> survivors_of(const Review& review) {
   return lines;
 }
 
-Lines limits_of(const Review& review) {
+Lines limits_of(std::span<const Review> reviews) {
   Lines lines;
-  for (std::string& each : survivors_of(review)) lines.emplace_back("survives", std::move(each));
-  lines.emplace_back("assumed", fmt::format("the rules of Apache Kafka 4.4; {}",
-                                            fmt::join(review.deployment.assumed, "; ")));
-  lines.emplace_back("untested", fmt::format("{}", fmt::join(review.deployment.untested, "; ")));
+  std::vector<std::string> assumed{"the rules of Apache Kafka 4.4"};
+  std::vector<std::string> untested;
+  for (const Review& review : reviews) {
+    if (reviews.size() == 1)
+      for (std::string& each : survivors_of(review))
+        lines.emplace_back("survives", std::move(each));
+    for (const std::string& each : review.deployment.assumed) add_once(assumed, each);
+    for (const std::string& each : review.deployment.untested) add_once(untested, each);
+  }
+  constexpr size_t kNotesMax = 12;
+  for (auto& [label, notes] : {std::pair("assumed", assumed), {"untested", untested}})
+    lines.emplace_back(
+        label, fmt::format("{}{}", fmt::join(notes | std::views::take(kNotesMax), "; "),
+                           notes.size() > kNotesMax
+                               ? fmt::format("; {} more in --json", notes.size() - kNotesMax)
+                               : ""));
   return lines;
 }
 

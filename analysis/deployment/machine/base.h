@@ -6,10 +6,16 @@
 
 namespace faultline::deployment {
 
-// Returns the view in which `paths` have the contents of `base`. A folder stands for the current
+struct Base {
+  View view{};
+  std::string name{};  // "the merge base 1a2b3c4d of main"
+};
+
+// Returns the view in which `paths` have the contents of `base`, or of its merge base with HEAD if
+// the clone has one. A folder stands for the current
 // one if it contains one of the paths, and otherwise for the only path. A revision is read with
 // commands that change neither the working tree nor the index; files that Git ignores stay as they
 // are.
-Result<View> view_of_base(const std::string& base, const std::vector<std::string>& paths);
+Result<Base> view_of_base(const std::string& base, const std::vector<std::string>& paths);
 
 }  // namespace faultline::deployment

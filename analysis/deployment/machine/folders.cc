@@ -16,7 +16,6 @@ namespace {
 
 constexpr size_t kFileBytesMax = 32 << 20;
 constexpr size_t kSmallFileBytes = 256 << 10;
-constexpr const char* kListName = "faultline-review.yaml";
 
 Result<std::string> read_whole(const View& view, const std::string& path) {
   TRY_ASSIGN(std::string text, view.read_beginning(path, kFileBytesMax + 1));
@@ -63,7 +62,7 @@ class Loader {
 
   Input load(const std::vector<std::string>& paths) {
     for (size_t order = 0; const std::string& path : paths) {
-      if (view_.is_folder(path)) {
+      if (path.empty() || view_.is_folder(path)) {
         add_folder(as_folder(path), false);
         continue;
       }
@@ -193,6 +192,7 @@ Result<std::vector<Input>> listed_inputs(const View& view, const std::string& pa
   }
   others.push_back(folder_of(path) + ".");
   if (inputs.empty()) inputs.push_back(Loader(view, ignored).load(others));
+  inputs[0].ignored = ignored;
   TRY_ASSIGN(inputs[0].accepted, acceptances_in(root["accept"]));
   return inputs;
 }

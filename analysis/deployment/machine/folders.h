@@ -14,6 +14,8 @@ struct Acceptance {
   std::string reason{};
 };
 
+inline constexpr const char* kListName = "faultline-review.yaml";
+
 // Files that are read together.
 struct Input {
   std::string environment{};  // empty unless faultline-review.yaml names it
@@ -22,6 +24,7 @@ struct Input {
   std::vector<std::string> errors{};
   std::vector<std::string> skipped{};  // large files without a sign of Kafka
   std::vector<Acceptance> accepted{};
+  std::vector<std::string> ignored{};
 };
 
 // Returns one input, or one for each environment that faultline-review.yaml lists. That file counts

@@ -29,6 +29,11 @@ void View::replace(const std::string& path, Content content) {
 }
 void View::hide(const std::string& path) { changes_.try_emplace(entry_of(path)); }
 
+void View::refuse(const std::string& path, const std::string& why) {
+  refused_[entry_of(path)] = path_from("", path) + ": " + why;
+  replace(path + "/.unread", [] { return std::string(); });  // so the folder exists
+}
+
 View View::confined_to(const std::vector<std::string>& paths, bool is_of_change) const {
   std::vector<std::string> places;
   places.reserve(paths.size());
@@ -66,10 +71,12 @@ std::string View::on_disk(const std::string& path) const {
 const View::Content* View::change_of(const std::string& path) const {
   if (changes_.empty()) return nullptr;
   for (const std::string& whole : {entry_of(path), resolved(path)})
-    for (std::string each = whole; !each.empty(); each.resize(each.rfind('/')))
+    for (std::string each = whole; !each.empty(); each.resize(each.rfind('/'))) {
+      if (refused_.contains(each)) refusals_[each] = refused_.at(each);
       if (const auto found = changes_.find(each);
           found != changes_.end() && (each == whole || !found->second))
         return &found->second;
+    }
   return nullptr;
 }
 
@@ -127,7 +134,10 @@ Result<> View::read_pieces(const std::string& path,
   constexpr size_t kPieceBytes = size_t{64} << 10;
   if (const Content* const change = change_of(path)) {
     if (!*change) return fail(ErrorCode::kIo, std::strerror(ENOENT));
-    TRY_ASSIGN(const std::string text, (*change)());
+    const Result<std::string> content = (*change)();
+    if (!content)
+      return fail(ErrorCode::kDenied, refusals_[path] = path + ": " + content.error().detail);
+    const std::string& text = *content;
     for (size_t at = 0; at < text.size() && take(std::string_view(text).substr(at, kPieceBytes));)
       at += kPieceBytes;
     return {};

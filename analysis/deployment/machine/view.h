@@ -20,9 +20,11 @@ class View {
 
   void replace(const std::string& path, Content content);
   void hide(const std::string& path);  // a file, or a folder except for what is replaced in it
+  void refuse(const std::string& path, const std::string& why);  // once something looks at it
   // Returns a view that reads nothing outside the Border around these paths.
   View confined_to(const std::vector<std::string>& paths, bool is_of_change) const;
-  // Returns an error for each existing file or folder that was not read because of that.
+  // Returns an error for each existing file or folder that was not read because of that, or because
+  // its content has failed.
   std::vector<std::string> refusals() const;
 
   std::string on_disk(const std::string& path) const;
@@ -44,7 +46,8 @@ class View {
 
   std::string from_;
   std::string to_;
-  std::map<std::string, Content> changes_;  // by resolved paths
+  std::map<std::string, Content> changes_;      // by resolved paths
+  std::map<std::string, std::string> refused_;  // errors, by resolved paths
   std::optional<Border> border_;
   mutable std::map<std::string, std::string> refusals_;  // by path
 };

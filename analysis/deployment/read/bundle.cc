@@ -127,9 +127,10 @@ std::unexpected<Error> tool_error(const std::string& tool, const Error& error) {
   if (error.code == ErrorCode::kTimedOut)
     return fail(error.code, tool + " exceeded its time limit");
   const std::string place =
-      capture(error.detail, R"((templates/[\w./-]+\.(?:ya?ml|tpl)(?::\d+)?))");
-  return fail(error.code, fmt::format("{} failed{}; run it to see why", tool,
-                                      place.empty() ? "" : " at " + place));
+      capture(error.detail, R"(((?:charts/[\w.-]+/)*templates/[\w./-]+\.(?:ya?ml|tpl)(?::\d+)?))");
+  return fail(error.code, fmt::format("{} failed{}; run it to see why{}", tool,
+                                      place.empty() ? "" : " at " + place,
+                                      tool == "helm" ? ", or supply a value with --set" : ""));
 }
 
 }  // namespace

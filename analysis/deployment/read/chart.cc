@@ -79,6 +79,11 @@ class ChartReader {
     if (!rack_.key.empty())
       deployment_.assumed.emplace_back("three zones, over which the pods are spread evenly");
     TRY(add_pools());
+    for (const Tree& layer : layers_) {
+      Settings flat;
+      flatten(layer, "", flat);
+      overlay(deployment_.others, flat);
+    }
     const bool is_old = version_ < kFirstWithPools;
     for (const auto& [key, name] : kOldKeys)
       if (applies(key, is_old) && at("config").text().empty())
@@ -92,10 +97,50 @@ class ChartReader {
   }
 
  private:
+  static bool is_null(const Tree& tree) {
+    return tree && tree.node->kind == YamlNode::Kind::kText && tree.node->is_plain &&
+           tree.text().empty();
+  }
+  // Helm deletes a key whose value is null, with all that earlier files have put below it.
+  static bool deletes(const Tree& layer, const std::string& key) {
+    for (size_t end = 0; (end = key.find('.', end + 1)) != key.npos;)
+      if (is_null(layer.at(key.substr(0, end)))) return true;
+    return is_null(layer.at(key));
+  }
   Tree at(const std::string& key) const {
     for (const Tree& layer : std::views::reverse(layers_))
-      if (Tree found = layer.at(key)) return found;
+      if (layer.at(key) || deletes(layer, key)) return layer.at(key);
     return layers_.back().at(key);
+  }
+  Settings map_at(const std::string& key) const {
+    Settings all;
+    for (const Tree& layer : layers_) {
+      if (deletes(layer, key)) all.clear();
+      overlay(all, layer.at(key).settings());
+      for (const auto& [name, entry] : layer.at(key).entries())
+        if (is_null(entry)) all.erase(name);
+    }
+    return all;
+  }
+
+  void place_log(const std::string& pool, Node& node) {
+    const std::string mount =
+        as_folder(at(pool + "persistence.mountPath").value_or("/bitnami/kafka", kChart).text);
+    Value dirs = find(node.settings, "log.dirs");
+    if (dirs.key.empty() && version_ < kFirstWithPools) dirs = at("logsDirs").value();
+    const Value claim = std::exchange(node.volumes, {})[0];
+    for (const std::string& dir : split(dirs.text.empty() ? mount + "data" : dirs.text, ", ")) {
+      if (as_folder(dir).starts_with(mount)) {
+        node.volumes.push_back(claim);
+        if (dir != mount + "data") node.volumes.back().text += dir.substr(mount.size() - 1);
+      } else if (is_template(dir) || !at(pool + "extraVolumeMounts").items().empty() ||
+                 !at("extraVolumeMounts").items().empty()) {
+        sources_.unread(dirs, "it is not known which volume has this directory");
+      } else if (node.is_durable()) {
+        node.storage = dirs;
+        node.storage_fix = fmt::format("{}: {}data, which is on the volume", dirs.key, mount);
+      }
+    }
   }
 
   void guess_version() {
@@ -171,7 +216,7 @@ class ChartReader {
         if (!applies(path, is_known && !is_replaced)) continue;
         TRY_ASSIGN(const Settings written, properties_in(block_of(at(path))));
         overlay(node.settings, written);
-        for (const Tree& layer : layers_) overlay(node.settings, layer.at(path).settings());
+        overlay(node.settings, map_at(path));
       }
     for (const std::string& path : {std::string("extraEnvVars"), pool + "extraEnvVars"})
       for (const Tree& each : at(path).items()) {
@@ -185,6 +230,7 @@ class ChartReader {
                                    pool + "existingSecretConfig", pool + "command", pool + "args"})
       if (!at(key).items().empty())
         sources_.unread(at(key).value(), key + " may change settings, and was not read");
+    place_log(pool, node);
     add_nodes(deployment_, node, count);
     return {};
   }
@@ -223,6 +269,9 @@ void read_values(Sources& sources, std::vector<Tree> layers) {
   for (const Tree& layer : layers)
     if (layer["enabled"]) enabled = layer["enabled"];
   if (!enabled.is_false() && std::ranges::none_of(layers, is_of_chart)) return;
+  Roots roots;
+  for (const Tree& layer : layers) roots.push_back(layer.file->path);
+  const Sources::Unit unit(sources, roots);
   for (const Tree& layer : layers) sources.use(*layer.file);
   if (!enabled.is_false()) read_bitnami(sources, {.values = layers});
 }
@@ -236,6 +285,10 @@ void read_bitnami(Sources& sources, const Release& release) {
       ChartReader(sources, std::move(layers), major_of(release.version)).read();
   if (deployment && release.environment != deployment->file)
     deployment->environment = release.environment;
+  if (deployment) {
+    deployment->others["the release"] = {"the release", release.space + " " + release.name};
+    deployment->others["the version of the chart"] = {"the version of the chart", release.version};
+  }
   sources.add(std::move(deployment));
 }
 

@@ -50,14 +50,24 @@ class ComposeReader {
   ComposeReader(Sources& sources, std::vector<const File*> files)
       : sources_(sources), files_(std::move(files)) {}
 
-  Result<> read() {
+  // `extended`: its services that other files extend. A file that has no other broker is a
+  // template.
+  Result<> read(const std::set<std::string>& extended) {
     const std::string& first = files_[0]->path;
+    Roots roots;
+    for (const File* const file : files_) roots.push_back(file->path);
+    const Sources::Unit unit(sources_, roots);
     for (const File* const file : sources_.named_files())
       if (matches(file->path, R"(\.env(\.[\w-]+)?$)") && !sources_.is_used(*file))
         overlay(variables_, read_env(*file));
     for (const File* const file : files_) add_file(*file, first);
     if (std::ranges::none_of(
             inputs_, [](const File* each) { return matches(each->text, "(?i)kafka|spring"); }))
+      return {};
+    if (!extended.empty() && std::ranges::none_of(services_, [&](const auto& each) {
+          return !extended.contains(each.first) &&
+                 runs_kafka(container_of(each.first, each.second));
+        }))
       return {};
     if (inputs_.size() > 1 && is_local_) merge_with_tool();
     Deployment deployment{.format = "Compose", .file = first};
@@ -268,11 +278,12 @@ class ComposeReader {
     for (const auto& [target, source] : mounts) mount(target, source, container);
   }
 
-  // Returns Docker's name for a volume, without the default name of the project.
+  // Returns Docker's name for a volume.
   Value volume_of(Value source) {
     const std::string& first = files_[0]->path;
     source.text = std::filesystem::path(source.text).lexically_proximate(folder_of(first)).string();
-    Value project;
+    Value project = source;
+    project.text = lower(capture(path_from(sources_.machine.folder, first), "([^/]*)/[^/]*$"));
     Tree declared;
     for (const File* const file : files_) {
       const Tree root = sources_.document_of(file);
@@ -285,9 +296,6 @@ class ComposeReader {
       source = expanded(declared["name"]);
     else if (declared && !declared["external"].is_true() && !project.text.empty())
       source = {project.key, project.text + "_" + source.text, project.file, project.line};
-    const std::string usual =
-        lower(capture(path_from(sources_.machine.folder, first), "([^/]*)/[^/]*$")) + "_";
-    if (source.text.starts_with(usual)) source.text.erase(0, usual.size());
     return source;
   }
 
@@ -330,26 +338,37 @@ bool is_complete(const Tree& service) {
   return service["image"] || service["build"] || service["extends"];
 }
 
-// Returns whether a file changes a service that only `base` defines.
-bool changes(const Tree& file, const Tree& base) {
-  return std::ranges::any_of(file["services"].entries(), [&](const auto& each) {
-    return !is_complete(each.second) && is_complete(base["services"][each.first]);
+bool has_default_name(const File& file) {
+  return matches(name_of(file.path), R"(^(docker-)?compose\.ya?ml$)");
+}
+
+// Returns whether a file changes a service that only `base` defines, or names one as a controller.
+bool refers_to(const Tree& file, const Tree& base) {
+  const std::vector<std::string> quorum = split(
+      capture(file.file->text,
+              R"((?i)^[^#\n]*(?:QUORUM_(?:VOTERS|BOOTSTRAP_SERVERS)|ZOOKEEPER_CONNECT)\b(.*))"),
+      "=:@, \"'");
+  return std::ranges::any_of(base["services"].entries(), [&](const auto& each) {
+    const Tree own = file["services"][each.first];
+    return is_complete(each.second) &&
+           (own ? !is_complete(own)
+                : !file["include"] && std::ranges::count(quorum, each.first) > 0);
   });
 }
 
 using Project = std::vector<const File*>;
 
-std::vector<Project> named_projects(Sources& sources, const std::vector<Tree>& roots) {
-  std::vector<Project> projects;
-  for (const File* const file : sources.named_files()) {
-    if (std::ranges::count(roots, file, &Tree::file) == 0) continue;
-    if (projects.empty() ||
-        (folder_of(file->path) != folder_of(projects.back()[0]->path) &&
-         !changes(sources.document_of(file), sources.document_of(projects.back()[0]))))
-      projects.emplace_back();
-    projects.back().push_back(file);
+// Returns the files that may be the base of this one: Compose's default beside it, or else all that
+// it refers to.
+Project bases_of(const Tree& file, const std::vector<Tree>& roots) {
+  Project bases;
+  for (const Tree& each : roots) {
+    if (each.file == file.file || !refers_to(file, each)) continue;
+    if (has_default_name(*each.file) && folder_of(each.file->path) == folder_of(file.file->path))
+      return {each.file};
+    bases.push_back(each.file);
   }
-  return projects;
+  return bases;
 }
 
 // Returns the files that `docker compose` would take for this one.
@@ -378,16 +397,21 @@ void read_compose(Sources& sources) {
                               (each["include"] && each.file->path.contains("compose"));
     return !has_services || sources.is_used(*each.file);
   });
-  std::vector<Project> projects = named_projects(sources, roots);
+  std::vector<Project> projects(1);  // the named files come first
+  for (const File* const file : sources.named_files())
+    if (std::ranges::count(roots, file, &Tree::file) > 0) projects[0].push_back(file);
   std::set<const File*> parts;  // of other files
+  std::map<const File*, std::set<std::string>> extended;
   for (const Tree& root : roots) {
-    std::vector<Tree> paths = included_by(root);
+    const auto file_at = [&](const Tree& path) {
+      const File* const file = sources.given_file(path_from(root.file->path, path.text()));
+      return file == root.file ? nullptr : file;
+    };
+    for (const Tree& path : included_by(root)) parts.insert(file_at(path));
     for (const auto& [name, service] : root["services"].entries())
-      paths.push_back(service.at("extends.file"));
-    for (const Tree& path : paths)
-      if (const File* const file = sources.given_file(path_from(root.file->path, path.text()));
-          file != root.file)
-        parts.insert(file);
+      if (const File* const file = file_at(service.at("extends.file"));
+          file != nullptr && !file->is_named && !has_default_name(*file))
+        extended[file].insert(service.at("extends.service").text());
     const Project project = project_of(sources, *root.file);
     parts.insert(project.begin() + 1, project.end());
   }
@@ -395,20 +419,22 @@ void read_compose(Sources& sources) {
     if (!root.file->is_named && parts.insert(root.file).second)
       projects.push_back(project_of(sources, *root.file));
   for (Project& project : projects) {
+    if (project.empty()) continue;
     const Tree first = sources.document_of(project[0]);
-    const auto rank = [&](const Tree& base) {
-      return std::tuple(changes(first, base), nearness(*first.file, *base.file),
-                        -std::ssize(base.file->path));
-    };
-    const Tree& base = *std::ranges::max_element(roots, {}, rank);
-    if (changes(first, base) && std::ranges::count(project, base.file) == 0)
-      project.insert(project.begin(), base.file);
-    else if (project.size() == 1 && !first["include"] &&
-             std::ranges::none_of(first["services"].entries(),
-                                  [](const auto& each) { return is_complete(each.second); }))
-      continue;
-    if (const Result<> read = ComposeReader(sources, project).read(); !read)
-      sources.add(std::unexpected(read.error()));
+    Project bases = bases_of(first, roots);
+    if (std::ranges::find_first_of(bases, project) != bases.end()) bases.clear();
+    if (bases.size() == 1) project.insert(project.begin(), bases[0]);
+    if (bases.size() > 1) {
+      std::vector<std::string> paths;
+      for (const File* const each : bases) paths.push_back(each->path);
+      if (matches(first.file->text, "(?i)kafka|broker")) sources.leave_unplaced(*first.file, paths);
+    } else if (project.size() > 1 || first["include"] ||
+               std::ranges::any_of(first["services"].entries(),
+                                   [](const auto& each) { return is_complete(each.second); })) {
+      if (const Result<> read = ComposeReader(sources, project).read(extended[project.back()]);
+          !read)
+        sources.add(std::unexpected(read.error()));
+    }
   }
 }
 

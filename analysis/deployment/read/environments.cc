@@ -89,7 +89,7 @@ class Environments {
     for (const std::string& folder : charts_) {
       const bool is_part =
           matches(folder, "charts/[^/]+/$") && is_chart(path_from(folder, "../../"));
-      if (!installed_.contains(folder) && !is_part) guess_releases(folder);
+      if (!installed_.contains(folder) && !is_part) add_releases(folder);
       follow_rendered();
     }
   }
@@ -125,6 +125,9 @@ class Environments {
   }
 
   void follow(const Tree& resource, bool takes_charts) {
+    if (!is_kind(resource, "HelmRelease", "") && parts_of(resource).empty()) return;
+    const Sources::Unit unit(sources_, {anchor_of(resource)});
+    sources_.touch(resource.file->path);
     if (takes_charts && is_kind(resource, "HelmRelease", "")) add_flux_release(resource);
     for (const Tree& part : parts_of(resource)) {
       const std::optional<std::string> folder = folder_named(part["path"]);
@@ -147,6 +150,8 @@ class Environments {
     if (file == nullptr && resource.file->path.starts_with(folder) && !changes["patches"] &&
         !changes["postBuild"])
       return;
+    const Sources::Unit unit(sources_, {resource ? anchor_of(resource) : file->path});
+    if (resource) sources_.touch(anchor_of(resource));
     Overlay overlay(sources_, folder, changes);
     if (!overlay.has_kafka && (!overlay.has_releases || charts_.empty())) return;
     File root{.path = (file == nullptr ? resource.file : file)->path,
@@ -306,49 +311,60 @@ class Environments {
     add(std::move(release));
   }
 
-  // Returns whether a file is in the chart and has one of its keys, or has mostly such keys.
+  // A file of values is in its chart, or is named. Others that look like one are not placed.
   bool is_values_of(const Tree& values, const std::string& folder, const Tree& defaults) {
     const std::string& path = values.file->path;
     if (!may_be_values(values) || path.contains("templates/") || path.starts_with(folder + "ci/") ||
         (folder_of(path) != folder && is_chart(folder_of(path))))
       return false;
-    const auto& entries = values.node->entries;
-    const auto known = std::ranges::count_if(
-        entries, [&](const YamlEntry& each) { return defaults[each.key].node != nullptr; });
+    const auto known = std::ranges::count_if(values.node->entries, [&](const YamlEntry& each) {
+      return defaults[each.key].node != nullptr;
+    });
     if (values.file->is_named || path.starts_with(folder))
       return known > 0 || name_of(path).contains("values") ||
              (values.file->is_named && !values["services"]);
-    return !sources_.is_used(*values.file) && 2 * known > std::ssize(entries) &&
-           std::ranges::all_of(charts_, [&](const std::string& other) {
-             return nearness(path, other) <= nearness(path, folder);
-           });
+    bool is_in_chart = false;
+    for (size_t end = 0; (end = path.find('/', end + 1)) != path.npos;)
+      is_in_chart |= sources_.given_file(path.substr(0, end) + "/Chart.yaml") != nullptr;
+    if (!is_in_chart && !sources_.is_used(*values.file) &&
+        2 * known > std::ssize(values.node->entries))
+      sources_.leave_unplaced(*values.file, {folder});
+    return false;
   }
 
-  void guess_releases(const std::string& folder) {
+  void add_releases(const std::string& folder) {
     const Tree defaults = sources_.document_of(sources_.file_at(folder + "values.yaml"));
-    const auto release_of = [&](const std::vector<Tree>& values) {
-      const std::string file = values.empty() ? folder + (defaults ? "values.yaml" : "Chart.yaml")
-                                              : values.back().file->path;
-      for (const Tree& each : values) sources_.use(*each.file);
-      return Release{
-          .chart = {.file = file}, .folder = folder, .values = values, .environment = file};
-    };
     std::map<size_t, Tree> named;
-    std::vector<Tree> others;
+    std::vector<std::vector<Tree>> releases(1);
+    const size_t errors = sources_.reading.errors.size();
     for (const Tree& each : sources_.documents()) {
       if (!is_values_of(each, folder, defaults)) continue;
       if (each.file->is_named)
         named[each.file->order] = each;
       else if (each.file != defaults.file)
-        others.push_back(each);
+        releases.push_back({each});
     }
-    std::vector<Tree> layers;
-    for (const auto& [order, each] : named) layers.push_back(each);
-    Release first = release_of(layers);
-    first.may_fail = named.empty() && !others.empty();
-    add(first);
-    for (const Tree& each : others)
-      if (const Release release = release_of({each}); named.empty()) add(release);
+    const bool has_unplaced = sources_.reading.errors.size() > errors;
+    for (const auto& [order, each] : named) releases[0].push_back(each);
+    if (has_unplaced) {  // they fail together with the chart
+      const Sources::Unit unit(sources_);
+      for (const File& each : sources_.files())
+        if (each.path.starts_with(folder + "templates/") || each.path == folder + "values.yaml")
+          sources_.replace(each.path);
+      for (const std::string& each : sources_.reading.unplaced) sources_.touch(each);
+    }
+    for (const std::vector<Tree>& values : releases) {
+      const std::string file = values.empty() ? folder + (defaults ? "values.yaml" : "Chart.yaml")
+                                              : values.back().file->path;
+      const Sources::Unit unit(sources_, {file});
+      for (const Tree& each : values) sources_.use(*each.file);
+      if (values.empty() ? !has_unplaced : named.empty() || &values == releases.data())
+        add({.chart = {.file = file},
+             .folder = folder,
+             .values = values,
+             .environment = file,
+             .may_fail = values.empty() && releases.size() > 1});
+    }
   }
 
   Sources& sources_;

@@ -133,6 +133,9 @@ bool runs_kafka(const Container& container) {
 Result<Node> node_of(Sources& sources, const Container& container) {
   const Image* const image = image_of(container);
   Node node{.name = container.name, .settings = settings_of(container, image)};
+  node.others["image"] = container.image;
+  for (const auto& [name, value] : container.environment)
+    if (name.ends_with("CLUSTER_ID")) node.others["cluster.id"] = value;
   const auto preset = [&](const char* name, const char* text, const char* whose) {
     node.settings.try_emplace(
         name, Value{variable_of(container.mounted.empty() ? image : nullptr, name), text,
@@ -164,7 +167,8 @@ Result<Node> node_of(Sources& sources, const Container& container) {
   preset("log.dirs", has_sample ? "/tmp/kraft-combined-logs" : "/tmp/kafka-logs", whose);
   const Value dirs =
       sources.given(node.settings["log.dirs"].key).value_or(node.settings["log.dirs"]);
-  if (!dirs.text.starts_with('/') && !container.volumes.empty()) TRY(sources.need(dirs));
+  if ((!dirs.text.starts_with('/') || is_template(dirs.text)) && !container.volumes.empty())
+    TRY(sources.need(dirs));
   for (const std::string& dir : split(dirs.text, ", ")) {
     const auto holds = [&](const std::string& volume) {
       return (dir + "/").starts_with(volume.ends_with('/') ? volume : volume + "/");

@@ -15,8 +15,9 @@ namespace faultline::deployment {
 // A program of the PATH, which runs in a new folder that has only these files.
 struct ToolCall {
   std::vector<std::string> words;
-  std::map<std::string, std::string> files;  // by relative paths without ".."
-  bool is_in_place = false;                  // it runs in the current folder instead
+  std::map<std::string, std::string>
+      files;                 // by relative paths without ".."; "in" is the standard input
+  bool is_in_place = false;  // it runs in the current folder instead
 };
 
 struct Machine {

@@ -44,6 +44,8 @@ std::optional<Topic> topic_of(const Tree& resource) {
       continue;
     Topic topic{spec[each.name].value_or(resource.at("metadata.name").text(), "").text,
                 spec.at(each.replicas).text().empty() ? Value{} : spec.at(each.replicas).value()};
+    if (resource.at("metadata.annotations")["strimzi.io/managed"].text() != "false")
+      topic.resource = resource.at("metadata.name").value();
     for (const auto& [name, value] : spec.at(each.config).settings())
       topic.config[setting_of(name)] = value;
     return topic;
@@ -77,15 +79,17 @@ Result<> add_pool(Sources& sources, const Tree& spec, Node node, Deployment& dep
     if (type.text.contains('$')) type.unknown = type.key;
     TRY_ASSIGN(type, sources.need(type));
     if (type.text == "ephemeral") node.storage = type;
+    if (volume["id"])
+      node.volume_classes[volume["id"].text()] = volume[volume["class"] ? "class" : "type"].value();
     if (type.text != "jbod") {
       Value& claim = node.volumes.emplace_back(volume["id"].value());
       claim.text = fmt::format("data{}{}-{}-{}", claim.text.empty() ? "" : "-", claim.text,
                                deployment.name, node.name);
     }
   }
-  node.storage_class = volumes[0][volumes[0]["class"] ? "class" : "type"].value();
-  if (volumes.size() > 1) node.storage_class.text += " in jbod";
+  node.storage_class = spec["storage"][spec.at("storage.class") ? "class" : "type"].value();
   node.storage_fix = node.storage.key + ": persistent-claim, with a size such as 100Gi";
+  flatten(spec, "", node.others);
   Value replicas = spec["replicas"].value();
   TRY_ASSIGN(const int count, sources.count(replicas));
   node.copies = replicas;
@@ -102,6 +106,7 @@ Result<Deployment> strimzi_cluster(Sources& sources, const Tree& kafka,
                         .format = "Strimzi",
                         .file = kafka.file->path,
                         .settings = kafka.at("spec.kafka.config").settings()};
+  flatten(kafka["spec"], "", deployment.others);
   Value rack;
   if (kafka.at("spec.kafka.rack")) {
     rack = kafka.at("spec.kafka.rack").value();
@@ -189,7 +194,8 @@ Result<Deployment> confluent_cluster(Sources& sources, const Tree& kafka) {
 }  // namespace
 
 void read_operators(Sources& sources) {
-  std::vector<std::pair<Tree, std::vector<Tree>>> clusters;
+  using Cluster = std::pair<Tree, std::vector<Tree>>;
+  std::vector<Cluster> clusters;
   std::vector<Tree> parts;
   for (const Tree& each : sources.documents()) {
     if (is_strimzi(each, "Kafka") || is_confluent(each, "Kafka"))
@@ -205,11 +211,16 @@ void read_operators(Sources& sources) {
   for (const Tree& part : parts) {
     std::pair best(-1, 0);
     for (const auto& [kafka, own] : clusters) best = std::max(best, fit_of(part, kafka));
-    for (auto& [kafka, own] : clusters)
-      if (best.first >= 0 && fit_of(part, kafka) == best) own.push_back(part);
-    if (best.first >= 0) continue;
-    if (const std::optional<Topic> topic = topic_of(part))
-      sources.topics.push_back({*topic, part.file->path, LooseTopic::kElsewhere});
+    std::vector<Cluster*> homes;
+    for (Cluster& each : clusters)
+      if (best.first >= 0 && fit_of(part, each.first) == best) homes.push_back(&each);
+    const std::optional<Topic> topic = topic_of(part);
+    if (topic && homes.size() != 1)
+      sources.topics.push_back({*topic, part.file->path, LooseTopic::kElsewhere,
+                                homes.empty() ? "" : homes[0]->first.at("metadata.name").text(), "",
+                                roots_of(*part.file)});
+    else if (!homes.empty())
+      for (Cluster* const each : homes) each->second.push_back(part);
     else
       sources.unread(
           part.value(),
@@ -217,6 +228,9 @@ void read_operators(Sources& sources) {
               part.at("metadata.name").text());
   }
   for (const auto& [kafka, own] : clusters) {
+    const Sources::Unit unit(sources, roots_of(*kafka.file));
+    sources.use(*kafka.file);
+    for (const Tree& part : own) sources.use(*part.file);
     Result<Deployment> deployment = is_strimzi(kafka, "Kafka")
                                         ? strimzi_cluster(sources, kafka, own)
                                         : confluent_cluster(sources, kafka);

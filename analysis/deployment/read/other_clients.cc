@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Producers in files of no particular format, such as appsettings.json and those of connectors.
+#include <span>
+
 #include "analysis/deployment/read/readers.h"
 #include "analysis/deployment/read/signs.h"
 
@@ -43,9 +45,10 @@ void add_producers(Sources& sources, const Settings& settings) {
 void read_other_clients(Sources& sources) {
   std::map<const File*, bool> wanted;
   for (const File& file : sources.files())
-    wanted[&file] = !sources.is_used(file) && (file.is_named || !is_of_tests(file.path)) &&
-                    matches(file.text, "(?i)kafka|bootstrap.?servers|connector") &&
-                    line_that_matters(file.path, file.text) == 0;
+    wanted[&file] =
+        !sources.is_used(file) && (file.is_named || !is_of_tests(file.path)) &&
+        matches(file.text, "(?i)kafka|bootstrap.?servers|connector") &&
+        (line_that_matters(file.path, file.text) == 0 || file.text.contains("connector.class"));
   for (const Tree& document : sources.documents()) {
     const std::string kind = document["kind"].text();
     Settings flat;
@@ -59,7 +62,13 @@ void read_other_clients(Sources& sources) {
         else
           flatten(sources.document_in(block_of(text)), "", flat);
       }
+    const size_t before = sources.clients.size();
     add_producers(sources, flat);
+    for (Client& each : std::span(sources.clients).subspan(before)) {
+      each.roots = roots_of(*document.file);
+      if (const Tree servers = document.at("spec.bootstrapServers"))
+        each.config["bootstrap.servers"] = servers.value();
+    }
   }
 }
 

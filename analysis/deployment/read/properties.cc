@@ -10,6 +10,7 @@ namespace faultline::deployment {
 
 void read_properties(Sources& sources) {
   std::vector<Node> nodes;
+  std::set<std::string> inputs;
   for (const File& file : sources.files()) {
     const std::string name = lower(name_of(file.path));
     if (sources.is_used(file) || !(file.is_named || name.contains(".prop") ||
@@ -28,6 +29,7 @@ void read_properties(Sources& sources) {
     if (has({"process.roles"}) ||
         (has({"zookeeper.connect"}) && has({"broker.id", "log.dirs", "log.dir"}))) {
       const std::string id = find(*settings, has({"node.id"}) ? "node.id" : "broker.id").text;
+      inputs.insert(file.path);
       nodes.push_back({.name = "node-" + id, .settings = *settings});
       const Value dirs = find(*settings, has({"log.dirs"}) ? "log.dirs" : "log.dir");
       for (const std::string& dir : split(dirs.text, ", "))
@@ -47,9 +49,11 @@ void read_properties(Sources& sources) {
     }
     sources.use(file);
   }
+  sources.reading.units.push_back(inputs);
   add_clusters(sources,
                {.format = "properties of brokers",
-                .assumed = {"each broker has a file, and its log is on a durable disk"}},
+                .assumed = {"each broker has a file, and its log is on a durable disk"},
+                .inputs = inputs},
                nodes);
 }
 

@@ -18,6 +18,7 @@ void read_properties(Sources& sources);
 void read_scripts(Sources& sources);
 void read_code(Sources& sources);
 void read_other_clients(Sources& sources);
+void read_factors(Sources& sources);  // of Connect, Streams and the rest of Kafka's family
 
 // Returns the topics that a script creates with kafka-topics.
 std::vector<Topic> topics_in(Sources& sources, const Value& script, Settings variables);
@@ -25,6 +26,8 @@ std::vector<Topic> topics_in(Sources& sources, const Value& script, Settings var
 void flatten(const Tree& tree, const std::string& key, Settings& flat);
 // Returns "0", "1" or "all" for what any library calls them; otherwise "".
 std::string acks_named(const std::string& word);
+// Returns a topic for each key that sets a replication factor, except those of Kafka's own topics.
+std::vector<Topic> topics_by_factor(const Settings& settings);
 // Adds a producer for each key that ends with "acks".
 void add_producers(Sources& sources, const Settings& settings);
 

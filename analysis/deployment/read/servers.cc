@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "analysis/deployment/read/signs.h"
+
 namespace faultline::deployment {
 
 namespace {
@@ -63,6 +65,8 @@ Result<Deployment> with_roles(Sources& sources, Deployment deployment, Value zoo
   const bool has_zookeeper =
       first.settings.contains("zookeeper.connect") && !first.settings.contains("process.roles");
   for (Node& node : deployment.nodes) {
+    for (const Value& each : {quorum_of(node), first_of(node, {"node.id", "broker.id"})})
+      if (is_template(each.text)) TRY(sources.need(each));
     TRY_ASSIGN(const Value roles, sources.need(find(node.settings, "process.roles")));
     node.is_broker = roles.text.empty() || roles.text.contains("broker");
     node.votes = roles.text.empty() ? !has_zookeeper && (deployment.nodes.size() == 1 ||
@@ -70,7 +74,7 @@ Result<Deployment> with_roles(Sources& sources, Deployment deployment, Value zoo
                                     : roles.text.contains("controller");
     if (node.is_broker) deployment.brokers = node.copies;
     node.rack = find(node.settings, "broker.rack");
-    if (!node.rack.unknown.empty() || node.rack.text.contains('$')) {
+    if (!node.rack.unknown.empty() || node.rack.text.contains('$') || is_template(node.rack.text)) {
       deployment.untested.push_back(fmt::format("racks: {} ({}) is known only at run time",
                                                 node.rack.key, node.rack.place()));
       node.rack = {};
@@ -83,7 +87,7 @@ Result<Deployment> with_roles(Sources& sources, Deployment deployment, Value zoo
   }
   deployment.voters = quorum_of(first);
   // A list with unknown hosts still shows its length.
-  if (!deployment.voters.text.contains(':')) {
+  if (!deployment.voters.text.contains(':') || is_template(deployment.voters.text)) {
     TRY_ASSIGN(deployment.voters, sources.need(deployment.voters));
   }
   const std::vector<std::string> listed = split(deployment.voters.text, ", \n");

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include <re2/re2.h>
 
@@ -57,6 +58,19 @@ bool is_of_other_tool(const std::string& path) {
       R"((^|/)(terragrunt\.hcl|helmfile[^/]*(\.d/[^/]*)?\.(ya?ml|gotmpl)|\.argocd-source[^/]*)$)");
 }
 
+bool is_of_ansible(const std::string& path, std::string_view text) {
+  return matches(
+             path,
+             R"(\.j2$|(^|/)(roles/[^/]+/(tasks|defaults|vars|templates)|(group|host)_vars)/)") ||
+         (matches(text, "^[- ] hosts:") && matches(text, "^[- ] (tasks|roles):"));
+}
+
+bool is_of_other_store(std::string_view text) {
+  return matches(text, "(?i)keyspace|cassandra|scylla|Strategy\\b|dfs|loki|mimir|ingester");
+}
+
+bool is_template(std::string_view value) { return matches(value, R"(\{[{%]|<%)"); }
+
 bool deploys_kafka(std::string_view text) {
   return !matches(text, "^kind: CustomResourceDefinition") &&
          matches(text,
@@ -73,19 +87,22 @@ bool is_named_like_kafka(const std::string& name) {
                   "manager|registry|proxy|minion|monitor|dashboard|knative|acl|user|iam");
 }
 
-int line_that_matters(const std::string& path, std::string_view text) {
+int line_that_matters(const std::string& path, std::string_view text, const std::set<int>& known) {
   if (is_of_tests(path) || is_source_code(path) || path.ends_with(".schema.json") ||
       text.contains("CustomResourceDefinition") ||
       !(matches(text, "(?i)kafka|topic|insync") || matches(path, "(?i)kafka|topic")))
     return 0;
-  const RE2& setting = compiled(
-      R"((?i)^([^#\n]*([ \t"'{,]|(default|offsets.topic|kafka)[._]?))?)"
-      R"((replica(tion)?[._-]?factor|min[._]?insync[._]?replicas|process[._]roles)["']?[ \t]*[:=]|)"
-      R"(^kind: *Kafka(Topic|NodePool|Cluster)?\b|AWS::MSK::Cluster|"aws_msk_cluster":)");
-  re2::StringPiece found;
-  if (!setting.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, &found, 1))
-    return 0;
-  return 1 + static_cast<int>(std::count(text.data(), found.data(), '\n'));
+  for (int number = 0; const auto part : std::views::split(text, '\n'))
+    if (const std::string_view line(part);
+        !known.contains(++number) &&
+        matches(
+            line,
+            R"((?i)^([^#]*([ \t"'{,._]|default|topic|kafka|storage))?)"
+            R"((repl(ica(tion)?)?[._-]?factor|min[._]?insync[._]?replicas|process[._]roles)["']?[ \t]*[:=]|)"
+            R"(^kind: *Kafka(Topic|NodePool|Cluster)?\b|AWS::MSK::Cluster|"aws_msk_cluster":)") &&
+        !is_of_other_store(line))
+      return number;
+  return 0;
 }
 
 }  // namespace faultline::deployment

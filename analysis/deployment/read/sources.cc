@@ -8,6 +8,7 @@
 #include <span>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/deployment/read/readers.h"
 #include "analysis/deployment/read/signs.h"
@@ -155,6 +156,32 @@ Sources::Sources(std::vector<File> files, std::map<std::string, std::string> set
   }
 }
 
+Sources::Unit::Unit(Sources& sources, Roots roots)
+    : sources_(sources),
+      roots_(std::move(roots)),
+      sizes_{sources.touched_.size(), sources.reading.deployments.size(), sources.topics.size(),
+             sources.clients.size(), sources.programs.size()} {}
+
+Sources::Unit::~Unit() {
+  const auto touched = std::span(sources_.touched_).subspan(sizes_[0]);
+  const auto& inputs = sources_.reading.units.emplace_back(touched.begin(), touched.end());
+  const auto adopt = [&](auto& all, size_t first) {
+    for (auto& each : std::span(all).subspan(first))
+      if (each.roots.empty()) each.roots = roots_;
+  };
+  adopt(sources_.reading.deployments, sizes_[1]);
+  adopt(sources_.topics, sizes_[2]);
+  adopt(sources_.clients, sizes_[3]);
+  adopt(sources_.programs, sizes_[4]);
+  for (Deployment& each : std::span(sources_.reading.deployments).subspan(sizes_[1]))
+    if (each.inputs.empty()) each.inputs = inputs;
+}
+
+void Sources::use(const File& file) {
+  used_.insert(&file);
+  touch(file.anchor.empty() ? file.path : file.anchor);
+}
+
 Sources::Parsed& Sources::parse(const File& file) {
   const auto [place, is_new] = parsed_.try_emplace(&file);
   Parsed& parsed = place->second;
@@ -221,6 +248,7 @@ const File* Sources::given_file(const std::string& path) const {
 }
 
 const File* Sources::file_at(const std::string& path) {
+  touch(path);
   if (const File* const file = given_file(path)) return file;
   if (referenced_.contains(path)) return &referenced_[path];
   std::optional<std::string> text = machine.read(path);
@@ -267,18 +295,23 @@ std::vector<Tree> Sources::keep(File file, std::vector<YamlNode> documents) {
 
 Tree Sources::resource(const std::string& kind, const std::string& name, const Tree& user) {
   Tree best;
+  const auto rank = [&](const Tree& each) {
+    return std::pair(nearness(*each.file, *user.file),
+                     each.file->path.starts_with(folder_of(user.file->path)));
+  };
   const std::string space = user.at("metadata.namespace").text();
   for (const Tree& each : resources_[kind + " " + name]) {
     if (name.empty() ||
         (!space.empty() && each.at("metadata.namespace").value_or(space, "").text != space))
       continue;
-    if (!best || nearness(*each.file, *user.file) > nearness(*best.file, *user.file)) best = each;
+    if (!best || rank(each) > rank(best)) best = each;
   }
   if (best) use(*best.file);
   return best;
 }
 
 void Sources::replace(const std::string& path) {
+  touch(path);
   if (const File* const file = given_file(path)) {
     use(*file);
     replaced_.insert(file);
@@ -301,7 +334,7 @@ std::vector<std::string> Sources::unused_sets() const {
 
 Result<Value> Sources::need(const Value& value) {
   if (std::optional<Value> set = given(value.key)) return *set;
-  if (value.unknown.empty() && !value.text.contains("{{")) return value;
+  if (value.unknown.empty() && !is_template(value.text)) return value;
   return mistake(value, fmt::format("the value of {} is not known; supply it with --set {}=VALUE",
                                     value.key, value.unknown.empty() ? value.key : value.unknown));
 }
@@ -363,6 +396,21 @@ void Sources::add(Result<Deployment> deployment) {
 }
 
 void Sources::unread(const Value& at, std::string_view why) { add(mistake(at, why)); }
+
+void Sources::leave_unplaced(const File& file, const std::vector<std::string>& bases) {
+  const Unit unit(*this);
+  replace(file.path);
+  reading.unplaced.insert(file.path);
+  for (const std::string& base : bases) {
+    touch(base.empty() || base.ends_with('/') ? base + "values.yaml" : base);
+    reading.proposal[bases.size() > 1 ? file.path + " over " + base : file.path] = {base,
+                                                                                    file.path};
+  }
+  unread({.file = file.path},
+         fmt::format("no reference says whether this is deployed with {}; declare it in "
+                     "faultline-review.yaml, or ignore it there",
+                     fmt::join(bases, " or ")));
+}
 
 std::unexpected<Error> mistake(const Value& at, std::string_view what) {
   return fail(ErrorCode::kInvalidArgument, fmt::format("{}: {}", at.place(), what));
@@ -430,16 +478,12 @@ std::string as_folder(const std::string& path) {
   return path.empty() ? "" : folder_of(path_from(path + "/", "x"));
 }
 
-// Among equally near folders, the name of a stage decides: topics/prod belongs to kafka/prod.
+Roots roots_of(const File& file) {
+  return file.environment.empty() ? Roots{} : Roots{file.anchor.empty() ? file.path : file.anchor};
+}
+
 int nearness(const std::string& one, const std::string& other) {
-  const auto common = std::ranges::mismatch(one, other).in1;
-  const size_t shared = folder_of(std::string(one.begin(), common)).size();
-  const auto stage = [&](const std::string& path) {
-    return capture(path.substr(shared),
-                   R"(\b(prod|prd|dev|stag|stg|test|qa|uat|local)(?:uction|elopment|e|ing)?\b)");
-  };
-  return (!stage(one).empty() && stage(one) == stage(other) ? 1 : 0) +
-         2 * static_cast<int>(std::count(one.begin(), common, '/'));
+  return static_cast<int>(std::count(one.begin(), std::ranges::mismatch(one, other).in1, '/'));
 }
 
 int nearness(const File& one, const File& other) {
@@ -447,7 +491,7 @@ int nearness(const File& one, const File& other) {
   if (&one == &other) return kStep * kStep;
   const bool are_deployed = !one.anchor.empty() && !other.anchor.empty();
   return (are_deployed ? kStep * nearness(one.anchor, other.anchor) : 0) +
-         2 * nearness(one.path, other.path) + (one.path.starts_with(folder_of(other.path)) ? 1 : 0);
+         nearness(one.path, other.path);
 }
 
 void add_nodes(Deployment& deployment, const Node& node, int count, int zones) {
@@ -468,9 +512,17 @@ void add_zookeeper(Deployment& deployment, int count, const Value& rack) {
 }
 
 void read_all(Sources& sources) {
+  for (const File& file : sources.files()) {
+    if (!is_of_ansible(file.path, file.text)) continue;
+    sources.replace(file.path);
+    if (file.is_named || deploys_kafka(file.text) || line_that_matters(file.path, file.text) > 0)
+      sources.unread({.file = file.path},
+                     "Ansible is not read; pipe what it has written, as in: ansible HOST -a 'cat "
+                     "server.properties' | faultline review -, or use --bootstrap");
+  }
   for (const auto read : {read_terraform, render_environments, read_operators, read_chart_values,
                           read_compose, read_stateful_sets, read_spring, read_properties,
-                          read_scripts, read_code, read_other_clients})
+                          read_scripts, read_code, read_other_clients, read_factors})
     read(sources);
   sources.report_syntax();
 }

@@ -2,6 +2,7 @@
 // What all readers share: the files, their YAML with places, variables, and the result so far.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <optional>
 #include <set>
@@ -42,6 +43,9 @@ struct LooseTopic : Topic {
 
   std::string file{};
   Home home = kAnywhere;
+  std::string cluster{};  // the name that several clusters have, of which one is its own
+  std::string servers{};  // as in bootstrap.servers
+  Roots roots{};
 };
 
 // A container that may run a client.
@@ -49,10 +53,26 @@ struct Program {
   std::vector<std::string> names{};
   std::optional<std::string> folder{};  // from which it is built
   Settings environment{};
+  Roots roots{};
 };
 
 class Sources {
  public:
+  // While it exists, the files that are looked at count as read together, and whatever is found
+  // gets its roots.
+  class Unit {
+   public:
+    explicit Unit(Sources& sources, Roots roots = {});
+    ~Unit();
+    Unit(const Unit&) = delete;
+    Unit& operator=(const Unit&) = delete;
+
+   private:
+    Sources& sources_;
+    const Roots roots_;
+    const std::array<size_t, 5> sizes_;  // of the lists in `sources_`, at the start
+  };
+
   Sources(std::vector<File> files, std::map<std::string, std::string> sets, Machine outside = {});
 
   const std::vector<File>& files() const { return files_; }
@@ -72,7 +92,8 @@ class Sources {
   // Returns the resource of Kubernetes with this kind and name that is nearest to `user`.
   Tree resource(const std::string& kind, const std::string& name, const Tree& user);
   void replace(const std::string& path);  // by a rendering
-  void use(const File& file) { used_.insert(&file); }
+  void use(const File& file);
+  void touch(const std::string& path) { touched_.push_back(path); }  // see Unit
   bool is_used(const File& file) const { return used_.contains(&file); }
 
   std::optional<Value> given(const std::string& name);  // by --set
@@ -86,6 +107,8 @@ class Sources {
 
   void add(Result<Deployment> deployment);
   void unread(const Value& at, std::string_view why);
+  // For a file that means nothing by itself, and may complete any of these.
+  void leave_unplaced(const File& file, const std::vector<std::string>& bases);
   void report_syntax();  // adds the errors of the files that were not replaced
 
   const Machine machine;
@@ -115,6 +138,7 @@ class Sources {
   std::set<const File*> replaced_;
   std::set<const File*> used_;
   std::set<std::string> used_sets_;
+  std::vector<std::string> touched_;
 };
 
 std::unexpected<Error> mistake(const Value& at, std::string_view what);
@@ -130,7 +154,9 @@ std::string folder_of(const std::string& path);
 std::string name_of(const std::string& path);
 std::string path_from(const std::string& file, const std::string& relative);
 std::string as_folder(const std::string& path);  // with a slash at its end, or ""
-// Returns more for files that are more likely deployed together.
+Roots roots_of(const File& file);                // empty unless it is the output of a tool
+// Returns the depth of the innermost folder that contains both; first of the files that deploy
+// them.
 int nearness(const std::string& one, const std::string& other);
 int nearness(const File& one, const File& other);
 

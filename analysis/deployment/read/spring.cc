@@ -30,7 +30,13 @@ struct Layer {
 
 Layer layer_of(const File& file, const Settings& values) {
   Layer layer{.values = values, .file = &file};
-  for (const auto& [key, value] : values) layer.values[relaxed(key)] = value;
+  for (const auto& [key, value] : values) {
+    layer.values[relaxed(key)] = value;
+    // A list of profiles may be written with indexes.
+    if (const std::string list = capture(key, R"(^(spring\.profiles\..*)\[\d+\]$)"); !list.empty())
+      if (const auto [joined, is_new] = layer.values.try_emplace(list, value); !is_new)
+        joined->second.text += "," + value.text;
+  }
   const std::string name = name_of(file.path);
   constexpr std::string_view kStem = "application-";
   layer.is_of_profile = name.starts_with(kStem) && !file.is_named;
@@ -82,13 +88,13 @@ Settings unconditional(const std::vector<Layer>& layers, const Settings& variabl
 Settings in_force(Sources& sources, const std::vector<Layer>& layers, const Settings& variables,
                   const std::string& chosen, std::set<const Layer*>& applied) {
   const Settings plain = unconditional(layers, variables);
-  std::vector<std::string> active;
-  for (const std::string& each :
-       split(find(plain, "spring.profiles.include").text + "," + chosen, ", ")) {
-    active.push_back(each);
-    std::ranges::move(split(find(plain, "spring.profiles.group." + each).text, ", "),
-                      std::back_inserter(active));
-  }
+  std::vector<std::string> active =
+      split(find(plain, "spring.profiles.include").text + "," + chosen, ", ");
+  for (size_t i = 0; i < active.size(); ++i)  // a member of a group may be a group
+    for (size_t at = i; const std::string& member :
+                        split(find(plain, "spring.profiles.group." + active[i]).text, ", "))
+      if (std::ranges::count(active, member) == 0)
+        active.insert(active.begin() + static_cast<ptrdiff_t>(++at), member);
   std::multimap<std::tuple<size_t, ptrdiff_t, bool>, const Layer*> ordered;
   for (const Layer& layer : layers)
     if (const ptrdiff_t priority = priority_of(layer.profiles, active);
@@ -195,6 +201,10 @@ void add_clients(Sources& sources, const Settings& all) {
             R"(^(spring\.(cloud|kafka\.(producer|properties)\.)|mp\.|%|kafka\.acks|[A-Z_]+$))"))
       own[key] = value;
   add_producers(sources, own);
+  std::erase_if(own, [](const auto& each) { return !matches(each.first, "(?i)kafka|topic"); });
+  for (const Topic& topic : topics_by_factor(own))
+    sources.topics.push_back({topic, topic.replicas.file, LooseTopic::kAnywhere, "",
+                              find(all, "spring.kafka.bootstrapservers").text});
   for (const std::string role : {"producer.", "consumer."}) {
     Client client{.writes = role == "producer."};
     for (const std::string& part :
@@ -240,6 +250,7 @@ class Application {
   std::vector<const Program*> read(const std::string& home) {
     std::vector<const Program*> programs;
     if (std::ranges::none_of(layers_, sets_kafka)) return programs;
+    const Sources::Unit whole(sources_);
     for (const File* const file : files_) sources_.use(*file);
     const std::string name = find(unconditional(layers_, {}), "spring.application.name").text;
     const std::string module = capture(home, "([^/]+)/src/main/");
@@ -252,10 +263,11 @@ class Application {
     const size_t before = sources_.clients.size();
     if (programs.empty())
       for (const Program& each : sources_.programs)
-        if (sets_acks(each)) programs.push_back(&each);
+        if (sets_variable(each)) programs.push_back(&each);
     const Settings of_image = variables_of_image(home);
     if (programs.empty()) read_with(bound(of_image));
     for (const Program* const each : programs) {
+      const Sources::Unit unit(sources_, each->roots);
       Settings variables = of_image;
       overlay(variables, each->environment);
       read_with(bound(variables));
@@ -275,10 +287,11 @@ class Application {
   }
 
  private:
-  // Returns whether a container sets a variable for acks that these files refer to.
-  bool sets_acks(const Program& program) const {
+  // Returns whether a container sets a variable for acks or replicas that these files refer to.
+  bool sets_variable(const Program& program) const {
     return std::ranges::any_of(program.environment, [&](const auto& variable) {
-      return variable.first.ends_with("ACKS") && std::ranges::any_of(files_, [&](const File* each) {
+      return matches(variable.first, "(ACKS|FACTOR)$") &&
+             std::ranges::any_of(files_, [&](const File* each) {
                return each->text.contains("${" + variable.first);
              });
     });
@@ -383,6 +396,7 @@ void read_spring(Sources& sources) {
   for (auto& [home, application] : applications)
     for (const Program* const each : application.read(home)) known.insert(each);
   for (const Program& each : sources.programs) {
+    const Sources::Unit unit(sources, each.roots);
     Settings own = bound(each.environment);
     std::erase_if(own, [](const auto& one) { return one.first != one.second.key; });
     if (!known.contains(&each) && std::ranges::any_of(own, [](const auto& one) {

@@ -24,13 +24,19 @@ class WorkloadReader {
   explicit WorkloadReader(Sources& sources) : sources_(sources) {}
 
   Result<> read(const std::vector<Tree>& workloads) {
+    const Sources::Unit unit(sources_, roots_of(*workloads.front().file));
     base_.file = workloads.front().file->path;
     base_.environment = workloads.front().file->environment;
     for (const Tree& workload : workloads) {
       for (const Tree& container : pod_of(workload)["initContainers"].items())
         container_of(workload, container);
+      const size_t nodes = all_.nodes.size();
       for (const Tree& container : pod_of(workload)["containers"].items())
         TRY(add(workload, container));
+      if (!base_.environment.empty() && all_.nodes.size() == nodes &&
+          workload["kind"].text() == "StatefulSet" && workload.at("spec.replicas").text() != "0" &&
+          matches(workload.at("metadata.name").text(), R"((^|-)kafka(-(broker|controller))?$)"))
+        sources_.unread(workload.value(), "no broker was recognized in this StatefulSet");
     }
     add_clusters(sources_, base_, all_.nodes, zookeepers_);
     return {};

@@ -103,7 +103,7 @@ const TopicType* topic_type(const std::string& type) {
   return found == std::end(kTopicTypes) ? nullptr : found;
 }
 
-// `place` has the name of the resource, and the file that stands for its environment.
+// `place` has the address of the resource, and the file that stands for its environment.
 void add_topic(Sources& sources, const TopicType& type, const Value& place,
                const std::function<HclValue(const char*)>& get) {
   const Value name = get(type.name).value;
@@ -127,6 +127,11 @@ void add_topic(Sources& sources, const TopicType& type, const Value& place,
     }
   }
   topic.is_reassigned = type.type == "kafka_topic";
+  topic.resource = {"", capture(place.text, "^(?:.*: )?(.*)"), name.file, name.line};
+  if (topic.is_reassigned || type.type == "confluent_kafka_topic")
+    topic.partitions = static_cast<int>(
+        std::strtol(get(topic.is_reassigned ? "partitions" : "partitions_count").value.text.c_str(),
+                    nullptr, 10));
   sources.topics.push_back({std::move(topic), place.file, type.home});
 }
 
@@ -173,6 +178,7 @@ class Module {
   // `home` is the file that stands for the environment; empty: that of each block.
   void read(const std::string& prefix, const std::string& home, int& calls_left) {
     for (const HclBlock& block : body_.blocks) {
+      sources_.touch(block.place.file);
       if (!matches(
               block.title,
               R"(^module |^resource ((aws_msk|confluent_kafka)_cluster|helm_release|\w*(kafka|msk)_topic|\w+_manifest) )"))
@@ -215,8 +221,8 @@ class Module {
     const std::string source = type.empty() ? get(block, "source").value.text : "";
     const std::string folder = source_of(folder_, block);
     if (type == "aws_msk_cluster") {
-      add({name, block.place, get(block, "number_of_broker_nodes").value,
-           get(block["broker_node_group_info"], "client_subnets"), properties_of(block)});
+      add(block, {name, block.place, get(block, "number_of_broker_nodes").value,
+                  get(block["broker_node_group_info"], "client_subnets"), properties_of(block)});
     } else if (type == "confluent_kafka_cluster") {
       if (matches(get(block, "availability").value.text, "MULTI_ZONE|HIGH")) sources_.hosted = home;
     } else if (const TopicType* const topic = topic_type(type)) {
@@ -237,15 +243,15 @@ class Module {
       HclValue properties = get(block, "configuration_server_properties");
       if (block.attributes.contains("configuration_arn") && !sources_.given(properties.value.key))
         properties = properties_of(block);
-      add({name, block.place, get(block, "number_of_broker_nodes").value,
-           get(block, "broker_node_client_subnets"), properties});
+      add(block, {name, block.place, get(block, "number_of_broker_nodes").value,
+                  get(block, "broker_node_client_subnets"), properties});
     } else if (source.contains("msk-apache-kafka-cluster")) {
       const bool is_per_zone = !block.attributes.contains("number_of_broker_nodes");
       Value brokers = get(block, is_per_zone ? "broker_per_zone" : "number_of_broker_nodes").value;
       if (!block.attributes.contains(brokers.key))
         brokers = {brokers.key, "1", brokers.file, brokers.line, "the module"};
-      add({name, block.place, brokers, get(block, "subnet_ids"), get(block, "properties"),
-           is_per_zone});
+      add(block, {name, block.place, brokers, get(block, "subnet_ids"), get(block, "properties"),
+                  is_per_zone});
     } else if (!type.empty() || is_named_like_kafka(source) ||
                block.attributes.contains("replication_factor")) {
       sources_.unread(
@@ -254,9 +260,15 @@ class Module {
     }
   }
 
-  void add(const Msk& msk) {
+  void add(const HclBlock& block, const Msk& msk) {
     Result<Deployment> deployment = msk_cluster(sources_, msk);
-    if (deployment) deployment->environment = home_;
+    if (deployment) {
+      deployment->environment = home_;
+      deployment->others["the address of the resource"] = {"", capture(msk.name, "^(?:.*: )?(.*)")};
+      for (const HclBlock* const part : {&block, &block["broker_node_group_info"]})
+        for (const auto& [key, expression] : part->attributes)
+          deployment->others[key] = value_of(*part, key).value;
+    }
     sources_.add(std::move(deployment));
   }
 
@@ -503,6 +515,12 @@ void read_root(Sources& sources, const Folders& folders, const std::set<std::str
   }
   if (environments.empty()) environments.push_back(nullptr);
   for (const File* const file : environments) {
+    Roots own{folder};
+    if (file != nullptr) own.push_back(file->path);
+    const Sources::Unit unit(sources, own);
+    for (const std::string& each : sources.machine.list(folder))
+      if (each.ends_with(".tf") || matches(each, R"((terraform|\.auto)\.tfvars)"))
+        sources.touch(each);
     Module one = module;
     if (file != nullptr) one.take(*file);
     int calls_left = 50'000;  // ends cycles

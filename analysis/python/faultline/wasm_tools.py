@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from typing import BinaryIO
 
 _INHERITED = ("HOME", "USERPROFILE", "SYSTEMROOT", "PROGRAMFILES", "PROGRAMDATA")
 
@@ -16,7 +17,7 @@ def run_tool(request: bytes) -> bytes:
     """Returns 0 and the output, 1 and the errors, ? if there is no such tool, or T after the time limit.
 
     Each field of the request is a letter, its size, a line break and its bytes: seconds, the most output, words, variables, paths and texts.
-    With the field h, the tool runs here and not in a new folder.
+    With the field h, the tool runs here and not in a new folder. The file "in" is its standard input.
     """
     fields: dict[str, list[bytes]] = collections.defaultdict(list)
     stream = io.BytesIO(request)
@@ -37,14 +38,17 @@ def run_tool(request: bytes) -> bytes:
                 file.relative_to(Path(folder).resolve())  # on Windows, a backslash could lead out
                 file.parent.mkdir(parents=True, exist_ok=True)
                 file.write_bytes(text)
-            return _run([str(program), *words], "." if fields["h"] else folder, variables, int(fields["s"][0]), int(fields["m"][0]))
+            with Path(folder, "in").open("a+b") as given:
+                given.seek(0)
+                return _run([str(program), *words], "." if fields["h"] else folder, variables, given, fields)
     except (OSError, ValueError):
         return b"1"
 
 
-def _run(command: list[str], folder: str, variables: dict[str, str], seconds: int, most: int) -> bytes:
+def _run(command: list[str], folder: str, variables: dict[str, str], given: BinaryIO, fields: dict[str, list[bytes]]) -> bytes:
+    seconds, most = int(fields["s"][0]), int(fields["m"][0])
     with (tempfile.TemporaryFile() as out, tempfile.TemporaryFile() as err,
-          subprocess.Popen(command, cwd=folder, env=variables, stdin=subprocess.DEVNULL, stdout=out, stderr=err, start_new_session=True) as tool):
+          subprocess.Popen(command, cwd=folder, env=variables, stdin=given, stdout=out, stderr=err, start_new_session=True) as tool):
         try:
             has_failed = tool.wait(seconds) != 0 or out.seek(0, os.SEEK_END) > most
         except subprocess.TimeoutExpired:

@@ -7,8 +7,8 @@
 #include <fmt/ranges.h>
 
 #include "analysis/deployment/identity.h"
-#include "analysis/deployment/read/signs.h"
 #include "analysis/deployment/read/sources.h"
+#include "analysis/review/change/differences.h"
 #include "analysis/review/change/rollout.h"
 #include "analysis/review/findings.h"
 
@@ -99,28 +99,25 @@ std::map<std::string, std::map<Failure::Kind, int>> outcomes_of(const Review& re
 std::vector<const Deployment*> predecessors(const std::vector<Deployment>& before,
                                             const std::vector<Deployment>& after) {
   using Key = std::function<std::string(const Deployment&)>;
-  const auto stage = [](const Deployment& each) {
-    return deployment::matches(home_of(each), "pro?d") ? "prod " : "";
-  };
   // Later keys find clusters that were renamed, and files that have moved.
   const Key keys[] = {
       [](const Deployment& each) { return identity_of(each) + behavior_of(each); },
       deployment::identity_of,
       [](const Deployment& each) { return home_of(each) + "\n" + each.space; },
       deployment::home_of,
-      [&](const Deployment& each) { return stage(each) + behavior_of(each); },
-      [&](const Deployment& each) {
-        return stage(each) + each.format + deployment::folder_of(each.file);
-      },
-      [&](const Deployment& each) { return stage(each) + each.format + each.name; }};
+      deployment::behavior_of,
+      [](const Deployment& each) { return each.format + deployment::folder_of(each.file); },
+      [](const Deployment& each) { return each.format + each.name; }};
   std::vector<const Deployment*> found(after.size());
+  std::set<const Deployment*> taken;
   for (const Key& key : keys) {
-    std::multimap<std::string, const Deployment*> left;
+    std::multimap<std::pair<bool, std::string>, const Deployment*> left;
     for (const Deployment& each : before)
-      if (std::ranges::count(found, &each) == 0) left.emplace(key(each), &each);
+      if (!taken.contains(&each)) left.emplace(std::pair(each.is_assumed, key(each)), &each);
     for (size_t i = 0; i < after.size(); ++i)
       if (found[i] == nullptr)
-        if (const auto match = left.extract(key(after[i]))) found[i] = match.mapped();
+        if (const auto match = left.extract({after[i].is_assumed, key(after[i])}))
+          taken.insert(found[i] = match.mapped());
   }
   return found;
 }
@@ -188,6 +185,7 @@ std::vector<Effect> effects_of(const Review& before, const Review& after) {
   };
   std::map<std::tuple<int, int, std::string>, std::vector<std::string>, std::greater<>> rows;
   for (const auto& [name, outcomes] : outcomes_of(after)) {
+    if (after.rejected.contains(name)) continue;
     std::map<std::pair<int, int>, std::vector<std::string_view>> changes;
     for (const auto& [kind, is] : outcomes) {
       const int was = old[name].contains(kind) ? old[name][kind] : -1;
@@ -209,9 +207,27 @@ std::vector<Effect> effects_of(const Review& before, const Review& after) {
 void add_change(const std::vector<Deployment>& before, const std::vector<Deployment>& after,
                 Player& player, Reviews& reviews) {
   const std::vector<const Deployment*> olds = predecessors(before, after);
+  // A topic whose cluster is assumed on either side may only have moved to another file.
+  std::set<std::string> of_any;
+  std::set<std::string> of_assumed;
   for (size_t i = 0; i < after.size(); ++i) {
+    std::set<std::string> old;
+    if (olds[i] != nullptr)
+      for (const Topic& topic : olds[i]->topics) old.insert(topic.name);
+    for (const Topic& topic : after[i].topics)
+      if (!old.contains(topic.name)) (after[i].is_assumed ? of_assumed : of_any).insert(topic.name);
+  }
+  of_any.insert(of_assumed.begin(), of_assumed.end());
+  const auto add_differences = [&](const Deployment& old, const Deployment* present) {
+    const std::vector<Difference> all =
+        differences_of(old, present, old.is_assumed ? of_any : of_assumed);
+    reviews.differences.insert(reviews.differences.end(), all.begin(), all.end());
+    return std::ranges::count(all, Difference::kBlocking, &Difference::kind) > 0;
+  };
+  for (size_t i = 0; i < after.size(); ++i) {
+    const bool is_altered = olds[i] != nullptr && add_differences(*olds[i], &after[i]);
     if (olds[i] != nullptr && behavior_of(*olds[i]) == behavior_of(after[i])) {
-      reviews.unchanged.push_back(home_of(after[i]));
+      if (!is_altered) reviews.unchanged.push_back(home_of(after[i]));
       continue;
     }
     const Review old = olds[i] == nullptr ? Review{} : review_of(*olds[i], player);
@@ -232,8 +248,35 @@ void add_change(const std::vector<Deployment>& before, const std::vector<Deploym
     ordered.emplace(passes, std::move(each));
   }
   for (auto& [passes, each] : ordered) reviews.clusters.push_back(std::move(each));
-  for (const Deployment& each : before)
-    if (std::ranges::count(olds, &each) == 0) reviews.removed.push_back(home_of(each));
+  for (const Deployment& each : before) {
+    if (std::ranges::count(olds, &each) > 0) continue;
+    reviews.removed.push_back(home_of(each));
+    if (reviews.errors.empty()) add_differences(each, nullptr);  // otherwise it may only be unread
+  }
+}
+
+void add_guesses(const std::vector<Deployment>& guesses,
+                 const std::vector<deployment::Acceptance>& accepted, Player& player,
+                 Reviews& reviews) {
+  for (const Deployment& guess : guesses) {
+    const auto plain =
+        std::ranges::find(reviews.clusters, identity_of(guess),
+                          [](const Review& each) { return identity_of(each.deployment); });
+    if (reviews.is_weak() || plain == reviews.clusters.end()) continue;
+    Reviews tried{.clusters = {review_of(guess, player)}};
+    compare(review_of(plain->deployment, player), tried.clusters[0]);
+    accept(tried, accepted);
+    for (const Finding& each : tried.clusters[0].findings)
+      if (each.level == Finding::kError && !each.is_accepted)
+        reviews.differences.push_back(
+            {Difference::kBlocking,
+             "not-placed",
+             fmt::format("what is not placed would have the weakness {} in this cluster",
+                         each.repair.id),
+             home_of(guess),
+             guess.space,
+             {.file = guess.file}});
+  }
 }
 
 }  // namespace faultline::review

@@ -3,6 +3,7 @@
 // its topic or client, and never by a line.
 #pragma once
 
+#include "analysis/deployment/machine/folders.h"
 #include "analysis/review/review.h"
 
 namespace faultline::review {
@@ -17,5 +18,10 @@ std::vector<Effect> effects_of(const Review& before, const Review& after);
 // Adds the reviews of the clusters that have changed, and of their rollouts.
 void add_change(const std::vector<Deployment>& before, const std::vector<Deployment>& after,
                 Player& player, Reviews& reviews);
+// If no weakness is known, tries what is not placed in each reviewed cluster that it fits. A
+// weakness there is no finding, but leaves the review without a verdict.
+void add_guesses(const std::vector<Deployment>& guesses,
+                 const std::vector<deployment::Acceptance>& accepted, Player& player,
+                 Reviews& reviews);
 
 }  // namespace faultline::review

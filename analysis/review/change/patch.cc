@@ -93,7 +93,11 @@ std::string patch_of(const Reading& present, const Reader& read, const std::stri
       finding.patch = std::ranges::any_of(finding.repair.edits, is_outside)
                           ? "none: a file is outside this folder; run the command further up"
                           : "none: no edit of a value is known to be safe";
-      if (EditedFiles alone; apply_edits(finding, root, alone))
+      if (std::ranges::any_of(finding.repair.edits, [&](const Edit& each) {
+            return present.unplaced.contains(each.old.file);
+          }))
+        finding.patch = "none: its file is not placed, so the edit might harm its cluster";
+      else if (EditedFiles alone; apply_edits(finding, root, alone))
         targets.push_back({&review, &finding});
     }
   EditedFiles kept;
@@ -120,6 +124,14 @@ std::string patch_of(const Reading& present, const Reader& read, const std::stri
   for (const std::string& step : steps)
     if (!step.empty()) text += fmt::format("# In a running cluster: {}.\n", one_line(step));
   for (const auto& [path, file] : kept) text += file.diff(path.substr(root.size() + 1));
+  // Git rejects a patch without a file, so this one gives a file the name that it has.
+  for (const Deployment& each : present.deployments) {
+    const std::string path = deployment::resolved(each.file);
+    if (kept.empty() && path.starts_with(root + "/") && deployment::View().is_file(path) &&
+        deployment::matches(path.substr(root.size()), R"(\A[\w./-]+\z)"))
+      return text + fmt::format("diff --git a/{0} b/{0}\nrename from {0}\nrename to {0}\n",
+                                path.substr(root.size() + 1));
+  }
   return text;
 }
 

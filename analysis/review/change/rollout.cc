@@ -149,6 +149,10 @@ class Rollout {
     if (platform_.refusal != nullptr && (node.storage_class.text != next->storage_class.text ||
                                          (has_other_kind && new_.format.contains("Bitnami"))))
       return refused_.add(node.name, next->storage_class);
+    for (const auto& [id, kind] : next->volume_classes)
+      if (node.volume_classes.contains(id) && node.volume_classes.at(id).text != kind.text &&
+          platform_.refusal != nullptr)
+        return refused_.add(node.name, kind);
     const auto is_gone = [&](const Value& each) {
       return std::ranges::count(next->volumes, each.text, &Value::text) == 0;
     };

@@ -2,6 +2,7 @@
 // What `layout` and `import` read: the output of Kafka's tools, scenarios, and running clusters.
 #include <algorithm>
 
+#include "analysis/deployment/read/signs.h"
 #include "analysis/deployment/read/sources.h"
 #include "analysis/deployment/scenario.h"
 #include "analysis/layout/sources/read_scenario.h"
@@ -98,13 +99,25 @@ Deployment deployment_of(const layout::Cluster& cluster, const layout::LiveDetai
   return deployment;
 }
 
-// Beside other deployment files, an unnamed layout is usually an example or a plan for one move.
-void read_layouts(Sources& sources) {
+// Beside other deployment files, an unnamed layout or scenario is usually an example or a plan for
+// one move.
+void read_formats(Sources& sources) {
+  std::set<const File*> own;
+  for (const File& file : sources.files())
+    if (layout::is_scenario(file.text) &&
+        (matches(file.text, R"((^|[{,]\s*"|^\s+")version"?: *1\b[^.])") ||
+         scenarios::parse_scenario(file.text, "").ok())) {
+      own.insert(&file);
+      sources.replace(file.path);
+    }
+  read_all(sources);
   const bool has_others = !sources.reading.deployments.empty() || !sources.reading.errors.empty();
   std::vector<const File*> layouts;
   std::vector<const File*> extras;  // brokers, racks and settings
   for (const File& file : sources.files()) {
-    if (sources.is_used(file) || (has_others && !file.is_named)) continue;
+    if (own.contains(&file) && has_others && !file.is_named)
+      sources.reading.skipped.push_back(file.path);
+    if ((sources.is_used(file) && !own.contains(&file)) || (has_others && !file.is_named)) continue;
     layout::Draft draft;
     if (layout::is_scenario(file.text))
       sources.add(from_scenario(file));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs the readers, gives each client to its cluster, and checks the values that matter.
+// Runs the readers, and checks the values that matter.
 #include "analysis/review/read/read.h"
 
 #include <algorithm>
@@ -7,8 +7,10 @@
 #include <fmt/format.h>
 
 #include "analysis/deployment/identity.h"
+#include "analysis/deployment/read/readers.h"
 #include "analysis/deployment/read/signs.h"
 #include "analysis/deployment/read/sources.h"
+#include "broker/base/hash_index.h"
 #include "model/stalls/libraries.h"
 #include "scenarios/harness/schema/description.h"
 
@@ -48,6 +50,24 @@ constexpr const char* kPlayed[] = {"default.replication.factor",
                                    "transaction.timeout.ms",
                                    "transaction.max.timeout.ms"};
 
+// Adds the settings that are not simulated. Their values may be secret, so only digests remain.
+void keep_others(Settings all, Settings& others) {
+  all.merge(others);
+  others.clear();
+  for (const auto& [name, value] : all)
+    if (std::ranges::none_of(kPlayed, [&](const char* each) { return name.ends_with(each); }))
+      others[name] = {value.key, std::to_string(hash_of(value.text)), value.file, value.line};
+}
+
+// Keeps the ids by which a node's stored data refers to its cluster, without the hosts.
+void note_identity(Node& node) {
+  for (const std::string& voter :
+       split(find(node.settings, "controller.quorum.voters").text, ", \n"))
+    node.others["the voter " + voter.substr(0, voter.find('@'))] = {};
+  node.others["the path in ZooKeeper"].text =
+      capture(find(node.settings, "zookeeper.connect").text, "(/.*)");
+}
+
 Result<> keep_played(Sources& sources, std::span<const metadata::ConfigDef> defs,
                      Settings& settings) {
   Settings kept;
@@ -79,8 +99,13 @@ Result<> merge_settings(Sources& sources, Deployment& deployment) {
   std::set<std::string> places;
   for (Node& node : deployment.nodes) {
     Settings settings = deployment.settings;
+    note_identity(node);
     overlay(settings, std::exchange(node.settings, {}));
+    keep_others(settings, node.others);
     if (!node.is_broker) continue;
+    for (Topic& topic : topics_by_factor(settings))
+      if (places.insert(topic.name + topic.replicas.text).second)
+        deployment.topics.push_back(std::move(topic));
     TRY(keep_played(sources, metadata::broker_config_defs(), settings));
     for (const auto& [name, usual] : {std::pair("default.replication.factor", "1"),
                                       {"min.insync.replicas", "1"},
@@ -94,6 +119,11 @@ Result<> merge_settings(Sources& sources, Deployment& deployment) {
     }
   }
   deployment.settings.clear();
+  Settings of_cruise_control = deployment.others;
+  std::erase_if(of_cruise_control,
+                [](const auto& each) { return !each.first.starts_with("cruiseControl"); });
+  std::ranges::move(topics_by_factor(of_cruise_control), std::back_inserter(deployment.topics));
+  keep_others({}, deployment.others);
   for (const auto& [name, values] : variants) {
     const Value& worst = deployment.settings[name] =
         name.ends_with(".factor") ? values.begin()->second : values.rbegin()->second;
@@ -109,6 +139,7 @@ Result<> check_topic(Sources& sources, const Deployment& deployment, Topic& topi
     topic.replicas = deployment.settings.at("default.replication.factor");
   TRY_ASSIGN(const int replicas, sources.count(topic.replicas));
   if (replicas == 0) return mistake(topic.replicas, topic.replicas.key + " must be at least 1");
+  keep_others(topic.config, topic.others);
   return keep_played(sources, metadata::topic_config_defs(), topic.config);
 }
 
@@ -123,7 +154,8 @@ void keep_valid(Sources& sources, std::vector<Item>& items, const auto& check) {
 
 void check_topics(Sources& sources, Deployment& deployment, bool creates_topics) {
   std::set<std::string> names;
-  for (const Topic& topic : deployment.topics) names.insert(topic.name);
+  for (const Topic& topic : deployment.topics)
+    if (!topic.is_internal) names.insert(topic.name);
   const bool has_real = !names.empty();
   // A name that is computed may be that of any topic.
   const auto is_computed = [](const std::string& name) { return !matches(name, R"(^[\w.-]+$)"); };
@@ -142,7 +174,7 @@ void check_topics(Sources& sources, Deployment& deployment, bool creates_topics)
   if (has_real && creates_topics && deployment.settings["default.replication.factor"].text == "1")
     deployment.untested.emplace_back(
         "topics that no file names: created automatically, they get one replica");
-  if (!deployment.topics.empty()) return;
+  if (!std::ranges::all_of(deployment.topics, &Topic::is_internal)) return;
   Value replicas = deployment.settings["default.replication.factor"];
   if (creates_topics && !has_real) {
     deployment.assumed.emplace_back("topics have the brokers' defaults, as no file describes one");
@@ -153,7 +185,7 @@ void check_topics(Sources& sources, Deployment& deployment, bool creates_topics)
     deployment.assumed.push_back(
         fmt::format("topics are created with a replication factor of {}", replicas.text));
   }
-  deployment.topics.push_back({"any-topic", replicas});
+  deployment.topics.insert(deployment.topics.begin(), {"any-topic", replicas});
 }
 
 // A producer that does not start cannot be simulated.
@@ -230,131 +262,43 @@ Result<Deployment> finish(Sources& sources, Deployment deployment) {
   return deployment;
 }
 
-// A client belongs to the clusters whose host it names, and among them to those in the nearest
-// folder.
-std::pair<bool, ptrdiff_t> affinity(const Client& client, const Deployment& deployment) {
-  const auto is_named = [&](const std::string& host) {
-    return host == deployment.name + "-kafka-bootstrap" ||
-           std::ranges::any_of(deployment.nodes, [&](const Node& node) {
-             return node.name == host || node.name == host + "-0";
-           });
-  };
-  return {
-      std::ranges::any_of(split(find(client.config, "bootstrap.servers").text, ",.:/ "), is_named),
-      nearness(client.file, deployment.file)};
-}
-
-// Returns a cluster that has no weakness of its own, for topics and clients without one.
-Deployment assumed_cluster(const std::string& file, std::vector<Topic> topics) {
-  Deployment deployment{.name = file,
-                        .format = "topics and clients, in an assumed cluster",
-                        .file = file,
-                        .topics = std::move(topics)};
-  const auto assume = [&](Settings& settings, const char* name, const char* text) {
-    return settings.try_emplace(name, Value{name, text, file, 0, "this review"}).second;
-  };
-  assume(deployment.settings, "default.replication.factor", "3");
-  assume(deployment.settings, "min.insync.replicas", "2");
-  deployment.assumed.emplace_back(
-      "a sound cluster in three zones, as no file describes its brokers");
-  size_t brokers = 3;
-  for (Topic& topic : deployment.topics) {
-    if (matches(topic.replicas.text, "^[4-9]$"))
-      brokers = std::max<size_t>(brokers, std::stoul(topic.replicas.text));
-    if (topic.replicas.text == "2" && assume(topic.config, "min.insync.replicas", "1"))
-      deployment.assumed.emplace_back(
-          "min.insync.replicas=1 for topics with two replicas; with 2, each restart stops them");
-  }
-  add_nodes(deployment, {.name = "broker", .rack = {"broker.rack", "", file}},
-            static_cast<int>(brokers));
-  return deployment;
-}
-
-// Gives each client and each loose topic to the clusters that it fits best.
-void distribute(Sources& sources) {
-  std::vector<Deployment>& all = sources.reading.deployments;
-  std::vector<Topic> homeless;
-  std::string file =
-      all.empty() && !sources.clients.empty() ? sources.clients[0].file : sources.hosted;
-  for (const LooseTopic& topic : sources.topics) {
-    const auto fit = [&](const Deployment& each) {
-      const bool may_fit = topic.home == LooseTopic::kAnywhere ||
-                           (topic.home == LooseTopic::kNotCompose && each.format != "Compose");
-      // A cluster of Terraform is named after its file of variables.
-      return may_fit ? nearness(topic.file, each.file) +
-                           (each.name.starts_with(topic.file + ":") ? 1000 : 0)
-                     : -1;
-    };
-    int best = -1;
-    for (const Deployment& each : all) best = std::max(best, fit(each));
-    for (Deployment& each : all)
-      if (best >= 0 && fit(each) == best) each.topics.push_back(topic);
-    if (best >= 0) continue;
-    if (homeless.empty()) file = topic.file;
-    homeless.push_back(topic);
-  }
-  if (!file.empty()) all.push_back(assumed_cluster(file, std::move(homeless)));
-  for (const Client& client : sources.clients) {
-    std::pair<bool, ptrdiff_t> best;
-    for (const Deployment& each : all) best = std::max(best, affinity(client, each));
-    for (Deployment& each : all)
-      if (affinity(client, each) == best) each.clients.push_back(client);
-  }
-}
-
-// Streams, Connect, Flink and the rights of users show transactions without showing their producer.
-void note_transactions(Sources& sources) {
-  std::vector<Deployment>& all = sources.reading.deployments;
-  for (const File& file : sources.files()) {
-    const std::string line = capture(
-        file.text,
-        R"((?i)^([^#/*\n]*(?:guarantee.*exactly.once|exactly.once.source.support\W+enabled|)"
-        R"(transactional[._-]?id(?:_config)?(?:[^._\w-]|$)|init_?transactions|isolation.?level.*read.?committed)))");
-    if (line.empty() || is_of_tests(file.path) || file.text.contains("CustomResourceDefinition"))
-      continue;
-    const auto breaks =
-        std::ranges::count(std::string_view(file.text).substr(0, file.text.find(line)), '\n');
-    int best = 0;
-    for (const Deployment& each : all) best = std::max(best, nearness(file.path, each.file));
-    for (Deployment& each : all)
-      if (nearness(file.path, each.file) == best)
-        each.transactions = {"transactional.id", "set", file.path, static_cast<int>(breaks) + 1,
-                             "this review"};
-  }
-}
-
-// Returns whether a file is in a folder with a cluster or a topic, or names one.
-bool refers_to_kafka(const File& file, const Reading& reading) {
-  std::set<std::string> folders;
-  for (const Deployment& each : reading.deployments) {
-    folders.insert({folder_of(each.file), folder_of(each.brokers.file)});
-    for (const Topic& topic : each.topics) folders.insert(folder_of(topic.replicas.file));
-  }
-  return folders.contains(folder_of(file.path)) ||
-         std::ranges::any_of(split(file.text, "\n"), [&](const std::string& line) {
-           const std::string target =
-               capture(line, R"(^[^#]*\b(?:source *=|chart:) *["']?([^"'\s]+))");
-           return !target.empty() && (is_named_like_kafka(target) ||
-                                      folders.contains(as_folder(path_from(file.path, target))));
-         });
+// Terragrunt passes values to modules, and helmfile and Argo CD to charts.
+bool may_change_kafka(Sources& sources, const File& file) {
+  const Sources::Unit unit(sources);
+  bool may = false;
+  for (const File& each : sources.files())
+    if ((&each == &file ||
+         (file.path.ends_with(".hcl") ? each.path.ends_with(".tf")
+                                      : matches(each.path, "templates/|values"))) &&
+        matches(each.path + each.text, "(?i)kafka|msk")) {
+      sources.touch(each.path);
+      may = true;
+    }
+  sources.touch(file.path);
+  return may;
 }
 
 void note_unused(Sources& sources) {
+  std::map<std::string, std::set<int>> used_lines;
+  for (const LooseTopic& each : sources.topics)
+    used_lines[each.replicas.file].insert(each.replicas.line);
   for (const File& file : sources.files()) {
     if (sources.is_used(file)) continue;
     const bool has_rules = matches(file.text, R"(\bexpr"?:)");  // alarms.cc reads those
-    const int line = has_rules ? 0 : line_that_matters(file.path, file.text);
+    const int line = has_rules ? 0 : line_that_matters(file.path, file.text, used_lines[file.path]);
     // A pattern of the shell also names Services, Namespaces and the like.
     const bool is_other =
         has_rules || (matches(file.text, "^kind:") &&
                       (!deploys_kafka(file.text) || !file.text.contains("StatefulSet")));
-    if (is_of_other_tool(file.path) && refers_to_kafka(file, sources.reading))
+    if (is_of_other_tool(file.path) && may_change_kafka(sources, file))
       sources.unread({.file = file.path},
                      "its values were not applied; review the output of its tool");
     else if (line > 0)
       sources.unread(
           {.file = file.path, .line = line},
           "this may describe brokers or topics, and no reader has used it (docs/review.md)");
+    else if (!used_lines[file.path].empty())
+      continue;
     else if (file.is_named && !is_other)
       sources.unread({.file = file.path},
                      "this file was named, but no reader has used it (docs/review.md)");
@@ -367,19 +311,24 @@ void note_unused(Sources& sources) {
 }  // namespace
 
 Reading read_deployments(std::vector<File> files, const std::map<std::string, std::string>& sets,
-                         std::vector<Deployment> known, Machine machine) {
+                         std::vector<Deployment> known, Machine machine, bool is_declared) {
   Sources sources(std::move(files), sets, std::move(machine));
   Reading& reading = sources.reading;
+  is_declared |= !known.empty();
   reading.deployments = std::move(known);
-  read_all(sources);
-  read_layouts(sources);
-  distribute(sources);
-  note_transactions(sources);
+  read_formats(sources);
+  place_parts(sources, is_declared);
   std::set<std::string> seen;
-  for (Deployment& each : std::exchange(reading.deployments, {}))
-    if (Result<Deployment> done = finish(sources, std::move(each));
-        !done || seen.insert(identity_of(*done) + behavior_of(*done)).second)
+  for (Deployment& each : std::exchange(reading.deployments, {})) {
+    reading.units.push_back(each.inputs);  // if it fails, none of its parts is reviewed
+    Result<Deployment> done = finish(sources, std::move(each));
+    if (done) reading.units.pop_back();
+    if (!done || seen.insert(identity_of(*done) + behavior_of(*done)).second)
       sources.add(std::move(done));
+  }
+  for (Deployment& each : std::exchange(reading.guesses, {}))
+    if (Result<Deployment> done = finish(sources, std::move(each)))
+      reading.guesses.push_back(std::move(*done));
   if (reading.errors.empty() && !reading.deployments.empty())
     for (const std::string& name : sources.unused_sets())
       reading.errors.push_back("--set: nothing that is reviewed uses " + name);

@@ -82,9 +82,9 @@ class Case(unittest.TestCase):
         self.first = next(iter(self.result["findings"]), None)
         return done.returncode, [f"{each['id']} {each['level']}" for each in self.result["findings"] if not each["accepted"]]
 
-    def change(self, before, after):
+    def change(self, before, after, more=""):
         self.write({"before/k.yaml": before, "after/k.yaml": after})
-        return self.review("after --base before -o out")
+        return self.review("after --base before -o out " + more)
 
     def snapshot(self):
         return {path: path.read_bytes() for path in self.folder.rglob("*") if path.is_file()}
@@ -119,7 +119,7 @@ class Base(Case):
 
     def test_worse_is_new_and_better_is_not(self):
         self.assertEqual(self.change(cluster() + topic("a", 2), cluster() + topic("a", 1)), (1, ["replicas error"]))
-        self.assertEqual(self.change(cluster(1, least=1), cluster(least=1)), (0, ["kept-replicas note"]))
+        self.assertEqual(self.change(cluster(1, least=1), cluster(least=1), "--accept stored-state"), (0, ["kept-replicas note"]))
 
     def test_the_repair_of_too_many_replicas_is_no_new_weakness(self):
         two = cluster(2, least=1)
@@ -173,6 +173,7 @@ class Base(Case):
         done = [self.call("bash", "-eo", "pipefail", "-c", textwrap.dedent(step), cwd=self.folder / "clone", env=variables) for step in steps]
         self.assertEqual([each.returncode for each in done], [0, 1], done)
         self.assertIn("| survives | **loses records** |", variables["GITHUB_STEP_SUMMARY"].read_text())
+        self.assertIn("itself, as this clone has no merge base", variables["GITHUB_STEP_SUMMARY"].read_text())
         self.folder /= "clone"
         self.git("apply " + dict(line.split("=") for line in variables["GITHUB_OUTPUT"].read_text().split())["patch"])
         self.git(f"diff --exit-code {base}")
@@ -253,7 +254,11 @@ class Patch(Case):
     def test_an_edit_that_harms_another_environment_is_left_out(self):
         self.write({"dev/k.yaml": cluster(1), "prod/k.yaml": cluster(), "t.yaml": topic("a", 1)})
         self.review(". --patch p")
-        self.assertEqual((self.folder / "p").read_text(), "# faultline review: no file is changed\n")
+        self.assertRegex((self.folder / "p").read_text(), "^# faultline review: no file is changed\n")
+        files = self.snapshot()
+        self.git("apply p")
+        self.assertEqual(self.snapshot(), files)
+        self.assertRegex(self.call(FAULTLINE, "review", "prod", "t.yaml", "--patch", "-").stdout, r"(?s)^# faultline review: apply.*\+  replicas: 3")
         self.review("prod t.yaml --patch p")
         self.assertRegex((self.folder / "p").read_text(), r"(?s)--replication 3 --topics a.*\+  replicas: 3")
 

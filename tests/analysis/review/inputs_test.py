@@ -254,7 +254,7 @@ class Files(Case):
                         "a.tf": f"locals {{\nt = {json.dumps(dict.fromkeys(names, 1))}\n}}\n"
                                 + resource_of("local.t[each.key]", 'for_each = local.t\nname = "a${each.key}"')})
             before = os.times().children_user
-            self.assertEqual(json.loads(self.review(".", "--json").stdout)["read"][0]["topics"], 2 * count)
+            self.assertEqual([each["topics"] for each in json.loads(self.review(".", "--json").stdout)["read"]], [count, count])
             return os.times().children_user - before
 
         self.assertLess(seconds(10_000), 10 * seconds(1000))
