@@ -179,15 +179,15 @@ Lines headline_of(const Review& review) {
                                                            : "SOUND";
   Lines lines = {
       {verdict,
-       fmt::format("{} in {}{}, {}{}{}", findings_text(review),
-                   review.is_rollout ? "the rollout to " : "",
-                   deployment.is_assumed ? "an assumed cluster"
-                                         : counted(static_cast<size_t>(std::ranges::count_if(
-                                                       deployment.nodes, &Node::can_fail)),
-                                                   "node", "nodes"),
-                   counted(deployment.topics.size(), "topic", "topics"),
-                   deployment.environment.empty() ? "" : " of " + deployment.environment,
-                   review.unread.empty() ? "" : "; not read: " + check::list_text(review.unread))},
+       fmt::format(
+           "{} in {}{}, {}{}{}", findings_text(review), review.is_rollout ? "the rollout to " : "",
+           deployment.is_assumed ? "an assumed cluster"
+                                 : counted(static_cast<size_t>(std::ranges::count_if(
+                                               deployment.nodes, &Node::can_fail)),
+                                           "node", "nodes"),
+           counted(deployment.topics.size(), "topic", "topics"),
+           deployment.environment.empty() ? "" : " of " + deployment.environment,
+           review.unread.empty() ? "" : "; not judged: " + check::list_text(review.unread))},
       {"  read",
        fmt::format("{}: {}{}{}; {}", check::list_text(files_of(review)), deployment.format,
                    deployment.name == deployment.file ? "" : " (" + deployment.name + ")",

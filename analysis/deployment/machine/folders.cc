@@ -72,6 +72,7 @@ class Loader {
              view_.paths_in(folder_of(path_from("", path))).value_or(std::vector<std::string>()))
           if (each.contains(".auto.tfvars")) add(each, 0);
     }
+    add_possible_values();
     for (auto& [path, file] : files_) input_.files.push_back(std::move(file));
     return std::move(input_);
   }
@@ -128,6 +129,31 @@ class Loader {
       add(path, 0);
     else if (is_yaml && view_.size_of(path) > kFileBytesMax)
       input_.skipped.push_back(path);
+    else if (is_yaml && !is_large)
+      plain_.push_back(path);
+  }
+
+  // A file without any sign of Kafka may still hold values of a chart, if it has no other keys.
+  void add_possible_values() {
+    const auto keys_in = [](const std::string& text) {
+      std::set<std::string> keys;
+      for (const std::string& line : split(scenarios::as_utf8(text), "\n"))
+        if (!line.starts_with(' ')) keys.insert(capture(line, R"(^([\w.-]+):)"));
+      keys.erase("");
+      return keys;
+    };
+    std::vector<std::set<std::string>> charts;
+    for (const auto& [path, file] : files_)
+      if (name_of(path) == "values.yaml" && files_.contains(folder_of(path) + "Chart.yaml"))
+        charts.push_back(keys_in(file.text));
+    if (charts.empty()) return;
+    for (const std::string& path : plain_) {
+      const auto keys = keys_in(view_.read_beginning(path, kSmallFileBytes).value_or(""));
+      if (!keys.empty() && std::ranges::any_of(charts, [&](const auto& each) {
+            return std::ranges::includes(each, keys);
+          }))
+        add(path, 0);
+    }
   }
 
   void add(const std::string& path, size_t order) {
@@ -147,7 +173,8 @@ class Loader {
   const std::vector<std::string> ignored_;
   Input input_;
   std::map<std::string, File> files_;
-  std::vector<std::string> open_;  // the folders above the current one
+  std::vector<std::string> plain_;  // YAML files without a sign of Kafka
+  std::vector<std::string> open_;   // the folders above the current one
   std::map<std::string, int> visits_;
 };
 

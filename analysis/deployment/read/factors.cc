@@ -39,13 +39,13 @@ std::vector<Topic> topics_by_factor(const Settings& settings) {
   std::vector<Topic> topics;
   for (const auto& [key, value] : settings) {
     const std::string name = setting_of(key);
-    if (!matches(name, "repl(ica(tion)?)?[.-]?factor$") || value.text.empty() ||
-        is_of_other_store(name) ||
+    if (!matches(name, R"((repl(ica(tion)?)?[.-]?factor|\.(topics?|sink)\.repl(icas|ication))$)") ||
+        value.text.empty() || is_of_other_store(name) ||
         matches(
             name,
             R"((^|^kafka\.(cfg\.)?|config\.)(default|offsets\.topic|transaction\.state\.log)\.repl)"))
       continue;
-    std::string stem = capture(name, R"(^(.+?)[.-]?repl\w*[.-]?factor$)");
+    std::string stem = capture(name, R"(^(.+?)[.-]?repl\w*([.-]?factor)?$)");
     if (stem.starts_with("config.") && stem != "config.storage") stem.erase(0, stem.find('.') + 1);
     topics.push_back({.name = stem.empty() ? name_of(value.place()) : stem,
                       .replicas = value,

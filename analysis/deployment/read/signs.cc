@@ -62,7 +62,8 @@ bool is_of_ansible(const std::string& path, std::string_view text) {
   return matches(
              path,
              R"(\.j2$|(^|/)(roles/[^/]+/(tasks|defaults|vars|templates)|(group|host)_vars)/)") ||
-         (matches(text, "^[- ] hosts:") && matches(text, "^[- ] (tasks|roles):"));
+         (matches(text, "^[- ] hosts:") && matches(text, "^[- ] (tasks|roles):")) ||
+         matches(text, R"(^(all|kafka_broker):\s+(hosts|vars|children):)");
 }
 
 bool is_of_other_store(std::string_view text) {

@@ -264,12 +264,43 @@ class Module {
     Result<Deployment> deployment = msk_cluster(sources_, msk);
     if (deployment) {
       deployment->environment = home_;
-      deployment->others["the address of the resource"] = {"", capture(msk.name, "^(?:.*: )?(.*)")};
-      for (const HclBlock* const part : {&block, &block["broker_node_group_info"]})
+      const std::string address = capture(msk.name, "^(?:.*: )?(.*)");
+      deployment->others["the address of the resource"] = {"", address};
+      const std::string label = block.title.substr(block.title.rfind(' ') + 1);
+      for (const HclBlock& each : body_.blocks)
+        if (each.title == "moved" && written(each, "to").ends_with("." + label) &&
+            address.contains(label)) {
+          const std::string old = capture(written(each, "from"), R"(([^.]*)$)");
+          deployment->others["moved from " + old].text =
+              std::string(address).replace(address.rfind(label), label.size(), old);
+        }
+      for (const HclBlock* const part :
+           {&block, &block["broker_node_group_info"], &block["encryption_info"]})
         for (const auto& [key, expression] : part->attributes)
-          deployment->others[key] = value_of(*part, key).value;
+          deployment->others[key] = comparable(*part, key);
     }
     sources_.add(std::move(deployment));
+  }
+
+  static std::string written(const HclBlock& block, const std::string& key) {
+    std::string text;
+    if (block.attributes.contains(key))
+      for (const HclToken& token : block.attributes.at(key)) text += token.text;
+    return text;
+  }
+
+  // Returns a value whose text also has the items of a list, or the expression if it is unknown.
+  Value comparable(const HclBlock& block, const std::string& key) {
+    HclValue whole = value_of(block, key);
+    bool is_known = whole.value.unknown.empty();
+    std::set<std::string> items;
+    for (const HclValue& item : whole.items) {
+      items.insert(item.value.text);
+      is_known &= item.value.unknown.empty();
+    }
+    for (const std::string& item : items) whole.value.text += "," + item;
+    if (!is_known) whole.value.text = written(block, key);
+    return whole.value;
   }
 
   HclValue attribute_or_block(const HclBlock& block, const std::string& key) {

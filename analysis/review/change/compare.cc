@@ -267,15 +267,16 @@ void add_guesses(const std::vector<Deployment>& guesses,
     compare(review_of(plain->deployment, player), tried.clusters[0]);
     accept(tried, accepted);
     for (const Finding& each : tried.clusters[0].findings)
-      if (each.level == Finding::kError && !each.is_accepted)
+      if (each.level == Finding::kError && !each.is_accepted) {
+        Value at{.file = guess.file};
+        for (const Value& cause : each.repair.causes)
+          if (std::ranges::count(reviews.unplaced, cause.file) > 0) at = cause;
         reviews.differences.push_back(
-            {Difference::kBlocking,
-             "not-placed",
-             fmt::format("what is not placed would have the weakness {} in this cluster",
-                         each.repair.id),
-             home_of(guess),
-             guess.space,
-             {.file = guess.file}});
+            {Difference::kBlocking, "not-placed",
+             fmt::format("what is not placed would have the weakness {} in {}", each.repair.id,
+                         home_of(guess)),
+             home_of(guess), guess.space, at});
+      }
   }
 }
 

@@ -18,13 +18,14 @@ using deployment::matches;
 
 // The keys whose values a cluster has stored, or that make its platform replace it.
 constexpr const char* kStoredKeys =
-    R"((?i)cluster.?id$|^(node|broker)\.id$|^metadata\.log\.dir$|^(cluster_)?name$|minId$|^the (voter|path|release|address))";
+    R"((?i)cluster.?id$|^(node|broker)\.id$|^metadata\.log\.dir$|^(cluster_)?name$|minId$|)"
+    R"(subnet(s|_ids)$|at_rest_kms_key|^the (voter|path|release|address))";
 // These are simulated through another field, or are harmless. The copies of settings that an
 // operator or a chart passes on are compared under Kafka's names.
 constexpr const char* kJudgedKeys =
     R"((?i)(^|\.)(replicas|replicaCount|roles|log\.dirs?|storage\.(type|class)|persistence\.(enabled|storageClass))$|)"
     R"(^(kafka\.)?config\.|overrideConfiguration|extraConfig|^provisioning\.|factor$|^number_of_broker|)"
-    R"(partitions$|threads$|log4j|logging|metric|annotations|labels|^tags|^compression\.type$|rebalance\.delay)";
+    R"(^moved from|partitions$|threads$|log4j|logging|metric|annotations|labels|^tags|^compression\.type$|rebalance\.delay)";
 
 void add_changed(const Settings& before, const Settings& after, Settings& changed) {
   Settings all = after;
@@ -47,6 +48,11 @@ std::set<std::string> voters_of(const Deployment& cluster) {
 Settings changed_settings(const Deployment& before, const Deployment& after) {
   Settings changed;
   add_changed(before.others, after.others, changed);
+  const char* const address = "the address of the resource";
+  for (const auto& [name, value] : after.others)
+    if (name.starts_with("moved from") &&
+        value.text == deployment::find(before.others, address).text)
+      changed.erase(address);
   for (const Node& node : before.nodes)
     if (const auto next = std::ranges::find(after.nodes, node.name, &Node::name);
         next != after.nodes.end())
@@ -151,6 +157,10 @@ void judge_unread(const Reading& before, const Reading& after,
   reviews.errors.clear();
   std::set<std::string> failed;
   for (const std::string& error : after.errors) {
+    // The removal of the last cluster is a difference like that of any other.
+    if (after.errors.size() == 1 && error.starts_with("no file describes") &&
+        !std::ranges::all_of(before.deployments, &Deployment::is_assumed))
+      continue;
     const std::string file = file_of(error);
     const bool is_old = has(before, error) && !file.empty() && !file.starts_with("--") &&
                         !file.ends_with("faultline-review.yaml") && !error.contains("No such file");

@@ -365,11 +365,15 @@ std::optional<Review> rollout_of(const Review& before, const Review& after, Play
 std::string steps_for_running(const Review& review, const Finding& finding) {
   const Repair& repair = finding.repair;
   const std::string replicas = repair.edits.empty() ? "3" : repair.edits.back().text;
-  if (repair.id == "replicas") return reassignment(finding.topics, replicas);
+  std::set<std::string> topics = finding.topics;
+  // The files have only the key of such a topic's replication factor, and not its name.
+  for (const Topic& each : review.deployment.topics)
+    if (each.is_internal && topics.erase(each.name) > 0) topics.insert("TOPIC");
+  if (repair.id == "replicas") return reassignment(topics, replicas);
   if (repair.id == "offsets") return reassignment({"__consumer_offsets"}, replicas);
   if (repair.id == "transactions") return reassignment({"__transaction_state"}, replicas);
   if (repair.id == kLeast && finding.level == Finding::kWarning && replicas == "3")
-    return "first " + reassignment(finding.topics, replicas);
+    return "first " + reassignment(topics, replicas);
   if (repair.id != "storage") return {};
   return review.deployment.format == "Strimzi" ? "Strimzi ignores a new type of storage; add a "
                                                  "pool with it, and reassign the replicas to that"

@@ -95,7 +95,11 @@ class Placement {
     has_reference |= narrow([&](const auto& each) { return is_named(each, servers); });
     // Each root of Terraform has its own providers.
     if (!has_reference && !is_declared_ && matches(file, R"(\.tf(vars(\.json)?)?$)")) return {all};
-    if (all.size() <= 1) return {all, !all.empty()};
+    // Several applications of Argo CD may deploy the same files.
+    if (std::ranges::all_of(all, [&](size_t i) {
+          return identity_of(clusters_[i]) == identity_of(clusters_[all[0]]);
+        }))
+      return {all, !all.empty()};
     const auto depth = [&](size_t i) { return nearness(file, clusters_[i].file); };
     const size_t inner = std::ranges::max(all, {}, depth);
     if (std::ranges::count(all, depth(inner), depth) == 1 &&
@@ -131,7 +135,7 @@ class Placement {
       return topic.home == LooseTopic::kAnywhere || topic.cluster == each.name ||
              (topic.home == LooseTopic::kNotCompose && each.format != "Compose");
     });
-    fit.is_certain &= topic.cluster.empty();
+    fit.is_certain &= topic.cluster.empty() || fit.clusters.size() > 1;
     for (Deployment* const each : homes_of(fit, topic.file, topic.roots))
       each->topics.push_back(topic);
   }

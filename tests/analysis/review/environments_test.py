@@ -46,7 +46,7 @@ class Placement(Edits):
         self.write({"dev/k.yaml": cluster(), "prod/k.yaml": cluster(), "t.yaml": topic("a", 3)})
         self.assertEqual(self.review("."), (0, []))
         self.write({"t.yaml": topic("a", 2)})
-        self.assertEqual(self.review(".")[0], 2)
+        self.assertEqual((self.review(".")[0], self.result["errors"][0][:7]), (2, "t.yaml:"))
 
     def test_a_change_of_it_is_not_judged(self):
         before = {"dev/k.yaml": cluster(), "prod/k.yaml": cluster(), "t.yaml": topic("a", 3)}
@@ -74,6 +74,18 @@ class Placement(Edits):
                 self.write(files)
                 self.assertEqual(code, self.review(".")[0], self.result)
 
+    def test_two_applications_with_the_same_files_share_a_topic(self):
+        app = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: %s}\nspec: {source: {path: base}}\n"
+        self.commit({"base/kustomization.yaml": "resources: [k.yaml]", "base/k.yaml": cluster(), "t.yaml": topic("a", 2),
+                     "apps/a.yaml": app % "a", "apps/b.yaml": app % "b"})
+        self.assertEqual((1, []), (self.review(".")[0], self.result["not_placed"]))
+
+    def test_values_outside_their_chart_are_found_by_their_keys(self):
+        self.write({"chart/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n", "chart/values.yaml": "rf: 3\n",
+                    "chart/templates/k.yaml": cluster() + topic("a", "{{ .Values.rf }}"),
+                    "envs/prod.yaml": "rf: 1\n", "envs/other.yaml": "rf: 1\nimage: x\n"})
+        self.assertEqual((2, ["envs/prod.yaml"]), (self.review(".")[0], self.result["not_placed"]))
+
     def test_a_scenario_is_no_client(self):
         self.write({"s.yaml": "version: 1\nrules: kafka-4.4\ncluster: {brokers: 3}\ntopics: {a: {replication: 1}}\n"
                               "clients: [{id: p, type: producer, topic: a, acks: all}]\n"})
@@ -90,6 +102,22 @@ class Differences(Edits):
                 files = {"k.yaml": before, "t.yaml": topic("a", 3)}
                 self.assertEqual((2, [expected]), self.edit(files, {"k.yaml": after}))
                 self.assertEqual(0, self.review(f". --base HEAD --accept {expected}")[0])
+
+    def test_the_removal_of_the_only_cluster_can_be_accepted(self):
+        self.assertEqual((2, ["removed-cluster"]), self.edit({"k.yaml": cluster(), "README.md": ""}, {"k.yaml": None}))
+        self.assertEqual(0, self.review(". --base HEAD --accept removed-cluster")[0])
+
+    def test_what_makes_terraform_replace_msk(self):
+        before = ('resource "aws_msk_cluster" "k" {\nnumber_of_broker_nodes = 3\n'
+                  'broker_node_group_info {\nclient_subnets = ["a", "b", "c"]\n}\n}\n')
+        linked = before.replace('"a"', "aws_subnet.a.id")
+        renamed = before.replace('"k"', '"n"')
+        for old, new, code in ((before, before.replace('"a"', '"x"'), 2), (before, before.replace('"a", "b"', '"b", "a"'), 0),
+                               (linked, linked.replace(".a.", ".x."), 2), (before, renamed, 2),
+                               (before, before.replace("3\n", '3\nencryption_info {\nencryption_at_rest_kms_key_arn = "x"\n}\n'), 2),
+                               (before, renamed + "moved {\nfrom = aws_msk_cluster.k\nto = aws_msk_cluster.n\n}\n", 0)):
+            with self.subTest(new):
+                self.assertEqual((code, ["stored-state"] if code else []), self.edit({"a.tf": old}, {"a.tf": new}))
 
     def test_other_settings_are_named_without_their_values(self):
         self.assertEqual((0, ["other-settings"]), self.edit({"k.yaml": cluster()}, {"k.yaml": cluster(more="ssl.key.password: hunter2")}))
@@ -182,6 +210,7 @@ class Values(Edits):
     def test_each_value_decides(self):
         for files, words in (({"k.yaml": cluster() + CONNECT}, "."),
                              ({"k.yaml": SOUND + "  c: {image: cp-kafka-connect, environment: {CONNECT_STATUS_STORAGE_REPLICATION_FACTOR: 1}}"}, "."),
+                             ({"k.yaml": SOUND + "  c: {image: cp-ksqldb-server, environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 1}}"}, "."),
                              ({"k.yaml": cluster(), "w.properties": "bootstrap.servers=a\nconfig.storage.replication.factor=1"}, "."),
                              ({"k.yaml": cluster(more="share.coordinator.state.topic.replication.factor: 1")}, "."),
                              ({"k.yaml": cluster(default=1) + CONNECT.replace("factor: 1", "factor: 3")}, "."),
@@ -201,6 +230,10 @@ class Values(Edits):
             self.write({name: loop})
             self.assertEqual(((2, []), []), (self.review("."), self.result["read"]))
             self.assertIn(reason, self.result["errors"][0])
+
+    def test_an_inventory_of_ansible_is_named(self):
+        self.write({"hosts.yml": "all:\n  vars:\n    kafka_broker_custom_properties: {default.replication.factor: 1}\n"})
+        self.assertIn("Ansible is not read", self.text("."))
 
     def test_each_finding_is_printed_once(self):
         self.write({f"{n}/k.yaml": cluster(default=1 + n % 2 * 2) for n in range(40)})

@@ -170,7 +170,7 @@ class Files(Case):
                 self.write({**files, "k.yaml": KAFKA})
                 done = self.review(*words or ["."])
                 self.assertEqual(done.returncode, 2, done.stdout)
-                self.assertRegex(" ".join(done.stdout.split()), f"^UNKNOWN [^:]*not read: {next(iter(files))}")
+                self.assertRegex(" ".join(done.stdout.split()), f"^UNKNOWN [^:]*not judged: {next(iter(files))}")
                 self.assertNotRegex(done.stdout + done.stderr, "SOUND|hunter2")
         self.write({"t.yaml": topic(1)})
         self.assertEqual(self.review(".", "missing.yaml").returncode, 1)
