@@ -18,13 +18,13 @@ faultline_library(
 faultline_library(
   faultline_cli CATCHES POSIX
   SRCS event_columns.cc events.cc files.cc files_read.cc omissions.cc printed_lines.cc requests.cc source.cc stream.cc stream_lines.cc ticket.cc
-  UNOPTIMIZED commands.cc help_arguments.cc layout_arguments.cc model_arguments.cc
+  UNOPTIMIZED commands.cc help_arguments.cc help_pages.cc page_arguments.cc layout_arguments.cc model_arguments.cc
        applications.cc branch.cc compare.cc figures_text.cc campaign_text.cc check.cc each_place.cc finding_files.cc endless_check.cc long_run.cc
        init.cc layout.cc layout_input.cc layout_page.cc layout_plan.cc layout_terms.cc lint.cc merge.cc metrics.cc model.cc model_schedule.cc museum.cc
        playground.cc regression.cc repair_trials.cc report.cc run.cc shrink.cc stored_results.cc symptom_option.cc why.cc
   APART review.cc service_options.cc templates.cc
   HDRS review_options.h service_options.h templates.h branch_options.h calibrate_options.h campaign_options.h campaign_text.h certificates_options.h each_place.h finding_files.h endless_check.h long_run.h event_columns.h
-       earlier_build.h figures_text.h files.h files_read.h help_arguments.h import_options.h layout_input.h layout_options.h metrics_options.h model_arguments.h museum_options.h needs_native.h omissions.h playground_options.h printed_lines.h processors.h reading_verbs.h
+       earlier_build.h figures_text.h files.h files_read.h help_arguments.h help_pages.h page_arguments.h import_options.h layout_input.h layout_options.h metrics_options.h model_arguments.h museum_options.h needs_native.h omissions.h playground_options.h printed_lines.h processors.h reading_verbs.h
        regression.h repair_trials.h report_file.h requests.h run_on_nodes.h source.h stored_results.h stream_lines.h stream_options.h symptom_option.h ticket.h verbs.h
   DEPS faultline_base faultline_scenario_schema faultline_scenarios faultline_streams faultline_check faultline_trace
        faultline_columns faultline_culprit faultline_layout faultline_layout_sources faultline_log faultline_monitoring faultline_museum faultline_planner_page faultline_playground faultline_report faultline_reproduce faultline_search

@@ -258,16 +258,6 @@ std::vector<std::string> options_that_change(const std::string& scenario,
   return options;
 }
 
-void warn_of_unplayed_options(const std::string& scenario, const std::string& path,
-                              const Console& console) {
-  const auto overrides = app_overrides(console);
-  if (!overrides) return;
-  for (const std::string& option : options_that_change(scenario, *overrides))
-    console.complain(
-        fmt::format("faultline: warning: {} has no effect, because {} is a recorded run\n", option,
-                    shell_quoted(path)));
-}
-
 std::expected<void, Exit> check_sites(const scenarios::Scenario& scenario, const Console& console) {
   if (!scenario.sites.empty() && !console.one_cluster_command.empty())
     return refuse(console, fmt::format("`{}` cannot take a scenario with two sites\n  run, check, "

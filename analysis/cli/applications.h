@@ -32,9 +32,6 @@ std::expected<std::vector<scenarios::Override>, Exit> app_overrides(const Consol
 // Returns the options of those overrides that make a difference to the text of a scenario.
 std::vector<std::string> options_that_change(const std::string& scenario,
                                              std::span<const scenarios::Override> overrides);
-// Warns of --app, --exit, --brokers and --clients if they contradict the run in the file `path`.
-void warn_of_unplayed_options(const std::string& scenario, const std::string& path,
-                              const Console& console);
 // Prints an error and fails if the command cannot take the sites of the scenario, or --site is
 // wrong.
 std::expected<void, Exit> check_sites(const scenarios::Scenario& scenario, const Console& console);

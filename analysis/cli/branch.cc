@@ -136,7 +136,7 @@ std::string branches_text(const Past& past, const search::Branches& branches,
 }  // namespace
 
 Exit branch(const BranchOptions& options, const Console& console) {
-  const auto past = load_past(options.run, options.seed, console);
+  const auto past = load_past(options.run, options.seed, console, options.sets);
   if (!past) return past.error();
   const std::optional<Duration> at = scenarios::parse_duration(options.at);
   if (!at || at->ns < 0 || *at > past->scenario.time)

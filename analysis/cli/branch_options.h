@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "analysis/cli/console.h"
 #include "analysis/cli/exit.h"
@@ -20,6 +21,7 @@ struct BranchOptions {
   std::string symptom;           // instead of violations, count runs with this symptom
   std::string out;               // folder for the recorded runs that fail; empty: nowhere
   bool json = false;
+  std::vector<std::string> sets{};
 };
 Exit branch(const BranchOptions& options, const Console& console);
 

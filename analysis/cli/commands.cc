@@ -11,6 +11,7 @@
 #include "analysis/cli/layout_options.h"
 #include "analysis/cli/metrics_options.h"
 #include "analysis/cli/model_arguments.h"
+#include "analysis/cli/page_arguments.h"
 #include "analysis/cli/passwords.h"
 #include "analysis/cli/playground_options.h"
 #include "analysis/cli/reproduce_options.h"
@@ -27,26 +28,7 @@ namespace {
 
 constexpr const char* kVerbose = "Also print which rare paths in the broker the seeds reached";
 constexpr const char* kCodes =
-    "Also list all stalls, exemptions and promises, with the codes for --property";
-constexpr std::string_view kFooter = R"(
-Exit codes: 0 no promise was broken (held), although records may be lost, 1 one was broken
-(violated), 2 the run proves nothing (unknown), 3 a replay diverged, 64 bad usage or scenario,
-66 input missing, 70 a bug in this program, 130 interrupted.
-)";
-
-constexpr std::string_view kPrograms = R"(
-Your own programs as clients (see docs/applications.md):
-  --app CLIENT=COMMAND        run a program as this client, or as an additional one
-  --exit CLIENT=CODE          the exit code that this program must end with; it decides the verdict
-  --allow-commands            permit the scenario to start the programs that it names
-  --copy-limit SIZE           how much of your existing files a run may copy to change them (1GiB)
-
-A real client library (see docs/libraries.md):
-  --clients LIBRARY           java, librdkafka, kafka-python, or a folder with one of them
-
-Apache Kafka in simulated time (see docs/real-brokers.md):
-  --brokers SOFTWARE          kafka, a release such as kafka-4.1.0, its folder, or a command
-)";
+    "List all stalls, exemptions and promises, with the codes for --property";
 
 // The options of each verb, filled in by CLI11.
 struct Parsed {
@@ -82,16 +64,36 @@ struct Parsed {
   std::string color = "auto";
 };
 
+void add_sets(CLI::App& verb, std::vector<std::string>& sets) {
+  verb.add_option("--set", sets,
+                  "Override a key of the scenario, for example topics.orders.partitions=2")
+      ->expected(1)
+      ->take_all();
+}
+
+// Adds the file of a verb that simulates one run, and the options that change that run.
+CLI::Option* add_source(CLI::App& verb, std::string& file, std::optional<uint64_t>& seed,
+                        std::vector<std::string>& sets) {
+  CLI::Option* const option = verb.add_option(
+      "FILE", file, "Scenario, cluster plan or recorded run; - is the standard input");
+  verb.add_option("--seed", seed, "Seed to use instead of the file's own");
+  add_sets(verb, sets);
+  return option->required();
+}
+
+// Adds --seed to a verb that has --seeds.
+void add_one_seed(CLI::App& verb, std::string& seeds) {
+  verb.add_option_function<uint64_t>(
+          "--seed", [&seeds](uint64_t seed) { seeds = std::to_string(seed); }, "Run only this seed")
+      ->excludes("--seeds");
+}
+
 void add_lint(CLI::App& app, Parsed& parsed) {
   CLI::App* verb = app.add_subcommand("lint", "Check scenario files without running them");
   LintOptions& options = parsed.lint;
   verb->add_option("FILE", options.files,
                    "Scenarios, cluster plans or recorded runs; - is the standard input");
-  verb->add_option(
-          "--set", options.sets,
-          "Override a key of the scenario: PATH=VALUE, for example topics.orders.partitions=2")
-      ->expected(1)
-      ->take_all();
+  add_sets(*verb, options.sets);
   verb->add_flag("--canonical", options.canonical, "Print the scenario without default values");
   verb->add_flag("--schema", options.schema, "Print the JSON schema (draft-07)");
   verb->add_flag("--keys", options.keys,
@@ -144,19 +146,12 @@ void add_certificates(CLI::App& app, CertificatesOptions& options) {
   verb->add_flag("--force", options.force, "Replace existing certificates");
 }
 
-void add_sets(CLI::App& verb, std::vector<std::string>& sets) {
-  verb.add_option(
-          "--set", sets,
-          "Override a key of the scenario: PATH=VALUE, for example topics.orders.partitions=2")
-      ->expected(1)
-      ->take_all();
-}
-
 void add_check(CLI::App& check, CheckOptions& options) {
   check.add_option("FILE", options.file,
                    "Scenario, cluster plan or recorded run; not needed with --resume");
   check.add_option("--seeds", options.seeds,
                    "Seeds to run: A..B, inclusive, or A.. with --time [1..100]");
+  add_one_seed(check, options.seeds);
   check.add_option("--time", options.time, "Stop after this time, for example 60s");
   check.add_option("--jobs", options.jobs,
                    "Number of processes; affects only the running time [all processors]");
@@ -193,11 +188,7 @@ void add_tries(CLI::App& verb, std::optional<bool>& tries) {
 void add_runs(CLI::App& app, Parsed& parsed) {
   CLI::App* run =
       app.add_subcommand("run", "Run a scenario once: what is lost, and was that permitted?");
-  run->add_option("FILE", parsed.run.file,
-                  "Scenario, cluster plan or recorded run; - is the standard input")
-      ->required();
-  run->add_option("--seed", parsed.run.seed, "Seed to use instead of the scenario's own");
-  add_sets(*run, parsed.run.sets);
+  add_source(*run, parsed.run.file, parsed.run.seed, parsed.run.sets);
   run->add_option("-o,--out", parsed.run.out,
                   "Write the recorded run, events included, to this file");
   run->add_option("--plan", parsed.run.plan,
@@ -268,7 +259,8 @@ void add_compare(CLI::App& app, CompareOptions& options) {
                    "brokers=SOFTWARE replace --clients and --brokers")
       ->expected(1)
       ->take_all();
-  verb->add_option("--seeds", options.seeds, "A..B, inclusive")->capture_default_str();
+  verb->add_option("--seeds", options.seeds, "Seeds to run, inclusive")->capture_default_str();
+  add_one_seed(*verb, options.seeds);
   verb->add_option("--jobs", options.jobs,
                    "Number of processes; affects only the running time [all processors]");
   verb->add_option("--symptom", options.symptom, kSymptomHelp);
@@ -280,9 +272,9 @@ void add_compare(CLI::App& app, CompareOptions& options) {
 void add_playground(CLI::App& app, PlaygroundOptions& options) {
   CLI::App* verb =
       app.add_subcommand("playground", "Write a page that runs the cluster in your browser");
-  verb->add_option("FILE", options.file, "A scenario or a recorded run [a small scenario]");
-  verb->add_option("--seed", options.seed, "Seed to use instead of the scenario's own");
-  add_sets(*verb, options.sets);
+  add_source(*verb, options.file, options.seed, options.sets)
+      ->required(false)
+      ->default_str("a small scenario");
   verb->add_option("--at", options.at, "Open the page at this time of the run, for example 12.5s");
   verb->add_option("-o,--out", options.out, "Where to write it")->capture_default_str();
   verb->add_option("--module", options.module,
@@ -314,12 +306,8 @@ void add_traces(CLI::App& app, Parsed& parsed) {
   diff->add_option("B", parsed.diff.right, "Another recorded run")->required();
 
   CLI::App* report = app.add_subcommand("report", "Draw a run as a page for the browser");
-  report->add_option("RUN", parsed.report.run, "A recorded run, a scenario or a cluster plan")
-      ->required();
-  report->add_option("--seed", parsed.report.seed,
-                     "If RUN is a scenario file: seed to use instead of its own");
-  add_sets(*report, parsed.report.sets);
-  report->add_option("-o,--out", parsed.report.out, "File to write [RUN.html]");
+  add_source(*report, parsed.report.run, parsed.report.seed, parsed.report.sets);
+  report->add_option("-o,--out", parsed.report.out, "File to write [FILE.html]");
   report->add_flag("--playground", parsed.report.is_playable,
                    "Include the cluster in the page, so that you can continue the run from any "
                    "moment (adds 3 to 4 MB)");
@@ -336,10 +324,7 @@ void add_traces(CLI::App& app, Parsed& parsed) {
 
 void add_explanations(CLI::App& app, Parsed& parsed) {
   CLI::App* why = app.add_subcommand("why", "Explain which step decided how a run ended");
-  why->add_option("RUN", parsed.why.run, "A recorded run, a scenario or a cluster plan")
-      ->required();
-  why->add_option("--seed", parsed.why.seed,
-                  "If RUN is a scenario file: seed to use instead of its own");
+  add_source(*why, parsed.why.run, parsed.why.seed, parsed.why.sets);
   why->add_option("--property", parsed.why.property,
                   "Explain the finding of this property, for example S1");
   why->add_option("--symptom", parsed.why.symptom, kSymptomHelp);
@@ -354,16 +339,12 @@ void add_explanations(CLI::App& app, Parsed& parsed) {
       ->capture_default_str();
   why->add_option("--since", parsed.why.since,
                   "An earlier build of faultline: run the same seed with it, and show the first "
-                  "steps that have changed")
-      ->type_name("PROGRAM");
+                  "steps that have changed");
   why->add_flag("--json", parsed.why.json, "Print the explanation as one JSON object");
 
   CLI::App* shrink =
       app.add_subcommand("shrink", "Find the smallest scenario that fails in the same way");
-  shrink->add_option("RUN", parsed.shrink.run, "A recorded run, a scenario or a cluster plan")
-      ->required();
-  shrink->add_option("--seed", parsed.shrink.seed,
-                     "If RUN is a scenario file: seed to use instead of its own");
+  add_source(*shrink, parsed.shrink.run, parsed.shrink.seed, parsed.shrink.sets);
   shrink->add_option("--property", parsed.shrink.property,
                      "Shrink the violation of this property, for example S1");
   shrink->add_option("--symptom", parsed.shrink.symptom, kSymptomHelp);
@@ -377,10 +358,7 @@ void add_explanations(CLI::App& app, Parsed& parsed) {
 void add_metrics(CLI::App& app, MetricsOptions& options) {
   CLI::App* verb = app.add_subcommand(
       "metrics", "What would monitoring have seen of a run, and which alerts would have fired?");
-  verb->add_option("RUN", options.run, "A recorded run, a scenario or a cluster plan")->required();
-  verb->add_option("--seed", options.seed,
-                   "If RUN is a scenario file: seed to use instead of its own");
-  add_sets(*verb, options.sets);
+  add_source(*verb, options.run, options.seed, options.sets);
   verb->add_option("--every", options.every, "Simulated time between two scrapes")
       ->capture_default_str();
   verb->add_option("--alerts", options.alerts,
@@ -399,10 +377,7 @@ void add_metrics(CLI::App& app, MetricsOptions& options) {
 void add_branch(CLI::App& app, BranchOptions& options) {
   CLI::App* branch =
       app.add_subcommand("branch", "Simulate other futures of a run, from a given moment on");
-  branch->add_option("RUN", options.run, "A recorded run, a scenario or a cluster plan")
-      ->required();
-  branch->add_option("--seed", options.seed,
-                     "If RUN is a scenario file: seed to use instead of its own");
+  add_source(*branch, options.run, options.seed, options.sets);
   branch->add_option("--at", options.at, "Keep the run as it was up to this time, for example 12s")
       ->required();
   branch->add_option("--seeds", options.seeds, "Number of futures, or their seeds A..B")
@@ -489,15 +464,15 @@ void add_review(CLI::App& app, ReviewOptions& options) {
                    "HOST:PORT of a running cluster; nothing is changed there");
   verb->add_option("--command-config", options.command_config, kCommandConfig)
       ->needs("--bootstrap");
-  verb->add_option("--set", options.sets, "NAME=VALUE: supply a variable, or override a setting")
+  verb->add_option("--set", options.sets, "Supply a variable, or override a setting")
       ->expected(1)
       ->take_all();
   verb->add_option("--label", options.labels,
-                   "NAME=VALUE: a label that your alert rules select, added to every series")
+                   "A label that your alert rules select, added to every series")
       ->expected(1)
       ->take_all();
   verb->add_option("--input", options.inputs,
-                   "[TOPIC=]FILE: sample inputs for --app, one in each line, with {{id}} in the "
+                   "Sample inputs for --app, one in each line, with {{id}} in the "
                    "place of its id")
       ->expected(1)
       ->take_all();
@@ -533,13 +508,9 @@ void add_review(CLI::App& app, ReviewOptions& options) {
   verb->add_option("--jobs", options.jobs,
                    "Number of processes; affects only the running time [all processors]");
   verb->add_flag("--json", options.json, "Print the result as one JSON object");
-  verb->footer(R"(
-Your own service (see docs/services.md):
-  --app COMMAND               start the service, and count what ten failures do to its inputs
-  --app NAME=COMMAND          a further program at this host name, such as a database
-
-Exit codes: 0 no weakness, 1 a weakness, 2 a cluster cannot be read or simulated, or the service
-does not work even if nothing fails, or its results were not measured.)");
+  verb->footer(R"(Your own service (see docs/services.md):
+  --app COMMAND             Start the service, and count what ten failures do to its inputs
+  --app NAME=COMMAND        Start a further program at this host name, such as a database)");
 }
 
 void add_stream(CLI::App& app, StreamOptions& options) {
@@ -597,7 +568,7 @@ Exit help_verb(const CLI::App& app, const Parsed& parsed, const Console& console
     }
     verb = found.front();
   }
-  console.print(verb == &app ? help_text(app) : verb->help(before));
+  console.print(verb == &app ? help_text(app) : page_text(*verb));
   return Exit::kHeld;
 }
 
@@ -618,26 +589,27 @@ std::string one_cluster_command(const CLI::App& app) {
 }
 
 void add_program_options(CLI::App& app, ApplicationRights& rights) {
-  app.add_option("--app", rights.apps,
-                 "CLIENT=COMMAND: run a program of yours as this client, or as an additional one")
-      ->expected(1)
-      ->take_all();
-  app.add_option("--exit", rights.exits,
-                 "CLIENT=CODE: the exit code that this program must end with")
-      ->expected(1)
-      ->take_all();
-  app.add_flag("--allow-commands", rights.allow_commands,
-               "Permit the scenario to start the programs that it names on this machine");
-  app.add_option("--copy-limit", rights.copy_limit,
-                 "The total size of the existing files that a run may copy in order to change "
-                 "them (default: 1GiB)");
-  app.add_option("--brokers", rights.brokers,
-                 "Software of the brokers, instead of cluster.software: kafka, kafka-4.1.0, the "
-                 "folder of a release, or a "
-                 "command. Simulated time; `run --on` uses real time");
-  app.add_option("--clients", rights.clients,
-                 "The real library that plays all producers, consumers and processors: java, "
-                 "librdkafka, kafka-python, or a folder with one of them");
+  for (CLI::Option* option :
+       {app.add_option("--clients", rights.clients,
+                       "Use a real library for all clients: java, librdkafka, kafka-python, or a "
+                       "folder with one of them (docs/libraries.md)"),
+        app.add_option("--brokers", rights.brokers,
+                       "Use real brokers in simulated time: kafka, a release such as kafka-4.1.0, "
+                       "its folder, or a command (docs/real-brokers.md)"),
+        app.add_option("--app", rights.apps,
+                       "Run your program as this client, or as an additional one "
+                       "(docs/applications.md)")
+            ->expected(1)
+            ->take_all(),
+        app.add_option("--exit", rights.exits,
+                       "The exit code with which this program must end; it decides the verdict")
+            ->expected(1)
+            ->take_all(),
+        app.add_flag("--allow-commands", rights.allow_commands,
+                     "Permit the file to start the programs that it names"),
+        app.add_option("--copy-limit", rights.copy_limit,
+                       "How much of your existing files a run may copy to change them [1GiB]")})
+    option->group("programs");
 }
 
 Exit run_verb(const CLI::App& app, const Parsed& parsed, const Console& console) {
@@ -677,7 +649,7 @@ Exit run_verb(const CLI::App& app, const Parsed& parsed, const Console& console)
   if (app.got_subcommand("calibrate")) return calibrate(parsed.calibrate, console);
   if (app.got_subcommand("import")) return import_cluster(parsed.import, console);
   if (app.got_subcommand("model")) return model_verb(parsed.model, console);
-  console.print(app.help());
+  console.print(help_text(app));
   return Exit::kBadUsage;
 }
 
@@ -697,7 +669,6 @@ Exit run_command_line(std::span<const std::string> arguments, const Console& pro
   add_program_options(app, console.applications);
   app.require_subcommand(0, 1);
   app.fallthrough();
-  app.footer(std::string(kFooter));
   add_lint(app, parsed);
   add_init(app, parsed);
   add_certificates(app, parsed.certificates);
@@ -717,27 +688,11 @@ Exit run_command_line(std::span<const std::string> arguments, const Console& pro
   add_stream(app, parsed.stream);
   add_review(app, parsed.review);
   add_help(app, parsed);
-  for (const char* verb : {"run", "replay", "check", "compare", "report", "playground", "why",
-                           "shrink", "branch", "metrics"})
-    app.get_subcommand(verb)->footer(fmt::format("{}{}", kPrograms, kFooter));
   for (const char* verb : {"report", "why"})
     app.get_subcommand(verb)->add_option("--site", console.site,
                                          "In a run with two sites: the one to show");
   read_numbers_as_decimal(app);
-  app.formatter_fn([](const CLI::App* all, const auto&...) { return help_text(*all); });
-  try {
-    std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
-    app.parse(std::move(reversed));
-  } catch (const CLI::CallForHelp&) {
-    console.print(app.help());
-    return Exit::kHeld;
-  } catch (const CLI::CallForVersion&) {
-    console.print(fmt::format("faultline {}\n", this_version()));
-    return Exit::kHeld;
-  } catch (const CLI::Error& error) {
-    console.complain(fmt::format("faultline: {}\n", mistake_text(app, error)));
-    return Exit::kBadUsage;
-  }
+  if (const std::optional<Exit> exit = parse_arguments(app, arguments, console)) return *exit;
   if (parsed.color != "auto") console.color = console.color_err = parsed.color == "always";
   console.one_cluster_command = one_cluster_command(app);
   console.complain(idle_options_text(app));

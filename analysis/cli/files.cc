@@ -1,14 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/files.h"
 
+#include <set>
+
 #include <fmt/format.h>
 
+#include "analysis/cli/passwords.h"
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/search/outcome.h"
+#include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/software.h"
 
 namespace faultline::cli {
+namespace {
+
+// Returns a hint for each --set that names a setting without its path, such as acks=1.
+std::string full_paths_text(const Source& source, std::span<const std::string> sets) {
+  const auto parse = [&](const std::vector<scenarios::Override>& overrides) {
+    return scenarios::parse_scenario(source.scenario, source.path, overrides, nullptr, read_file);
+  };
+  if (sets.empty()) return {};
+  const scenarios::ParseOutcome plain = parse({});
+  if (!plain.ok()) return {};
+  std::vector<std::string> places{"cluster.", "cluster.config."};
+  const auto add = [&](const std::string& place) {
+    places.insert(places.end(), {place + ".", place + ".config."});
+  };
+  if (!plain.scenario.topics.empty()) add("topics." + plain.scenario.topics.front().name);
+  std::set<scenarios::ClientType> types;
+  for (const auto& client : plain.scenario.clients)
+    if (types.insert(client.type).second) add("clients." + client.id);
+  std::string text;
+  for (const std::string& set : sets) {
+    if (parse({scenarios::parse_override(set)}).ok()) continue;
+    for (const std::string& place : places)
+      if (const auto tried = parse({scenarios::parse_override(place + set)});
+          tried.ok() && tried.diagnostics.size() <= plain.diagnostics.size())
+        text += fmt::format("Did you mean: --set {}\n", shell_quoted(shown_set(place + set)));
+  }
+  return text;
+}
+
+}  // namespace
 
 std::expected<scenarios::Scenario, Exit> load_scenario(const Source& source,
                                                        std::span<const std::string> sets,
@@ -47,7 +81,10 @@ std::expected<scenarios::Scenario, Exit> load_scenario(const Source& source,
     for (const std::string& name : scenarios::guarded_settings(outcome.scenario.cluster))
       outcome.scenario.cluster.config.erase(name);
   console.complain(outcome.to_string());
-  if (!outcome.ok()) return std::unexpected(Exit::kBadUsage);
+  if (!outcome.ok()) {
+    console.complain(full_paths_text(source, sets));
+    return std::unexpected(Exit::kBadUsage);
+  }
   if (source.run && std::ranges::count(*overrides, "seed", &scenarios::Override::path) == 0)
     outcome.scenario.seed = source.run->info.seed;
   return with_applications(std::move(outcome.scenario), console);
@@ -62,29 +99,36 @@ std::expected<scenarios::Scenario, Exit> load_scenario(const std::string& path,
   return load_scenario(*source, sets, console, plan);
 }
 
+std::expected<Source, Exit> load_source(const std::string& path, std::optional<uint64_t> seed,
+                                        const Console& console, std::span<const std::string> sets) {
+  auto source = read_source(path, console);
+  if (!source) return source;
+  const std::optional<sim::RunFile>& run = source->run;
+  if (!run || !sets.empty() || seed.value_or(run->info.seed) != run->info.seed) return source;
+  const auto overrides = app_overrides(console);
+  if (!overrides) return std::unexpected(overrides.error());
+  source->is_as_recorded = options_that_change(run->info.scenario, *overrides).empty();
+  return source;
+}
+
 std::expected<Past, Exit> load_past(const std::string& path, std::optional<uint64_t> seed,
                                     const Console& console, std::span<const std::string> sets) {
-  const auto source = read_source(path, console);
+  const auto source = load_source(path, seed, console, sets);
   if (!source) return std::unexpected(source.error());
   const std::optional<sim::RunFile>& run = source->run;
-  if (!run || !sets.empty()) {
+  if (!run || !source->is_as_recorded) {
     auto scenario = load_scenario(*source, sets, console);
     if (!scenario) return std::unexpected(scenario.error());
     const uint64_t own_seed = scenario->seed;
     return Past{std::move(*scenario), seed.value_or(own_seed)};
   }
-  const auto refuse = [&](const std::string& why) {
-    console.complain(why);
-    return std::unexpected(Exit::kBadUsage);
-  };
-  if (seed && *seed != run->info.seed)
-    return refuse(fmt::format("faultline: {} was recorded with seed {}; leave out --seed\n", path,
-                              run->info.seed));
   if (const auto usable = require_scenario(*source, console); !usable)
     return std::unexpected(usable.error());
   Result<scenarios::Scenario> scenario = why::scenario_of(*run, path);
-  if (!scenario) return refuse(scenario.error().detail);
-  warn_of_unplayed_options(run->info.scenario, path, console);
+  if (!scenario) {
+    console.complain(scenario.error().detail);
+    return std::unexpected(Exit::kBadUsage);
+  }
   auto permitted = with_applications(std::move(*scenario), console);
   if (!permitted) return std::unexpected(permitted.error());
   return Past{std::move(*permitted), run->info.seed, search::failure_in(run->info)};

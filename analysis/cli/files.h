@@ -29,20 +29,20 @@ std::expected<scenarios::Scenario, Exit> load_scenario(const std::string& path,
                                                        const Console& console,
                                                        const std::string& plan = {});
 
+// Reads the file of a verb that simulates one run. If the seed, `sets` or the options for programs
+// change a recorded run, then the file stands for its scenario. Fails like load_scenario.
+std::expected<Source, Exit> load_source(const std::string& path, std::optional<uint64_t> seed,
+                                        const Console& console, std::span<const std::string> sets);
+
 // Returns a run with all its events, either from its file or by running a scenario with a seed.
-// With `sets`, a recorded run stands for its scenario.
 // Fails like load_scenario. If the run crashes, prints how, as JSON if `json`, and ends the
 // process.
-std::expected<sim::RunFile, Exit> load_whole_run(const std::string& path,
-                                                 std::optional<uint64_t> seed,
-                                                 const Console& console, bool json = false);
 std::expected<sim::RunFile, Exit> load_whole_run(Source source, std::optional<uint64_t> seed,
                                                  const Console& console, bool json,
                                                  std::span<const std::string> sets);
 
 // A run to be continued differently from some moment on: a recorded run, or a scenario and a seed.
-// `sets` override keys of a scenario. Fails like
-// load_scenario.
+// Fails like load_scenario.
 struct Past {
   scenarios::Scenario scenario;
   uint64_t seed = 0;

@@ -11,8 +11,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/cli/page_arguments.h"
 #include "analysis/cli/templates.h"
 #include "broker/base/assert.h"
+#include "broker/base/version.h"
 #include "model/check/exemptions.h"
 #include "model/check/properties.h"
 #include "model/harm/harm.h"
@@ -36,6 +38,14 @@ constexpr Theme kThemes[] = {
     {"Get help", "help completion"},
 };
 
+constexpr std::string_view kCommonFooter = R"(
+All commands take --color auto, always or never. --version prints the version.
+
+Exit codes: 0 no promise was broken (held), although records may be lost, 1 one was broken
+(violated), 2 the run proves nothing (unknown), 3 a replay diverged, 64 bad usage or scenario,
+66 input missing, 70 a bug in this program, 130 interrupted.
+)";
+
 using Names = std::vector<std::string>;
 
 std::string meant(const std::string& name, const Names& known) {
@@ -50,6 +60,8 @@ Names options_of(const CLI::App& verb) {
   Names names;
   for (const CLI::Option* option : verb.get_options())
     for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
+  if (verb.get_parent() != nullptr)
+    for (const CLI::Option* option : program_options_of(verb)) names.push_back(option->get_name());
   return names;
 }
 
@@ -67,7 +79,7 @@ std::string others_text(const CLI::App& app, Wanted is_wanted, std::string_view 
   for (const CLI::App* verb : verbs_of(app))
     if (is_wanted(*verb)) found.push_back(fmt::format("`{}`", verb->get_name()));
   if (found.empty() || found.size() > kNamed) return {};
-  return fmt::format(" ({} {})", fmt::join(found, ", "), what);
+  return fmt::format(" ({} take{} {})", fmt::join(found, ", "), found.size() == 1 ? "s" : "", what);
 }
 
 // Explains why `verb` of `parent` did not accept `word`.
@@ -77,15 +89,18 @@ std::string unexpected_text(const CLI::App& parent, const CLI::App& verb, std::s
     const auto has_it = [&](const CLI::App& other) {
       return std::ranges::count(options_of(other), word) > 0;
     };
+    if (verb.get_name() == "replay" && has_it(*parent.get_subcommand("run")))
+      return fmt::format("`replay` has no option {}; `run` takes it, also for a recorded run",
+                         word);
     return fmt::format("`{}` has no option {}{}{}", verb.get_name(), word,
-                       others_text(parent, has_it, "take it"), meant(word, options_of(verb)));
+                       others_text(parent, has_it, "it"), meant(word, options_of(verb)));
   }
   Names verbs;
   for (const CLI::App* each : verbs_of(verb)) verbs.push_back(each->get_name());
   if (!verbs.empty())
     return fmt::format("`{}` has no command {}{}", verb.get_name(), word, meant(word, verbs));
   return fmt::format("`{}` does not expect {}{}", verb.get_name(), word,
-                     takes_files(verb) ? "" : others_text(parent, takes_files, "take a file"));
+                     takes_files(verb) ? "" : others_text(parent, takes_files, "a file"));
 }
 
 // An option has no effect with another one, or without it.
@@ -111,19 +126,56 @@ constexpr Idle kIdle[] = {{"run", "--verbose", true, "--json"},
                           {"reproduce", "--time", true, "--facts"},
                           {"reproduce", "--out", true, "--facts"}};
 
-// The verbs that can start programs.
-constexpr std::string_view kWithPrograms[] = {"run",    "replay",     "check", "compare",
-                                              "report", "playground", "why",   "shrink",
-                                              "branch", "metrics",    "events"};
+// Warns of values that are valid, but that users often write with another meaning.
+std::string doubtful_values_text(const CLI::App& verb) {
+  const auto given = [&](const char* name) {
+    const CLI::Option* const option = verb.get_option_no_throw(name);
+    return option == nullptr || option->count() == 0 ? "" : option->results().back();
+  };
+  const std::string seeds = given("--seeds");
+  if ((verb.get_name() == "check" || verb.get_name() == "compare") && seeds.size() > 1 &&
+      seeds.find_first_not_of("0123456789") == seeds.npos)
+    return fmt::format(
+        "faultline: warning: --seeds {0} runs only seed {0}; write --seeds 1..{0}, or --seed {0}\n",
+        seeds);
+  if (const std::string disk = given("--disk"); disk.ends_with("TB") || disk.ends_with("TiB"))
+    return fmt::format(
+        "faultline: warning: --disk {0} means {0} per second; a disk's size is --disk-size\n",
+        disk);
+  return {};
+}
+
+const CLI::App& chosen_verb(const CLI::App& app) {
+  const CLI::App* verb = &app;
+  while (!verb->get_subcommands().empty()) verb = verb->get_subcommands().front();
+  return *verb;
+}
+
+std::string mistake_text(const CLI::App& app, const CLI::Error& error) {
+  const CLI::App& verb = chosen_verb(app);
+  std::string path = verb.get_name();
+  for (const CLI::App* each = verb.get_parent(); each != nullptr; each = each->get_parent())
+    path.insert(0, each->get_name() + " ");
+  // Report an unexpected word first: it is often the reason why a required one is missing.
+  const Names unexpected = app.remaining(true);
+  const CLI::App& parent = &verb == &app ? app : *verb.get_parent();
+  return fmt::format(
+      "faultline: {}\nTry: {} --help\n",
+      unexpected.empty() ? error.what() : unexpected_text(parent, verb, unexpected.front()), path);
+}
+
+struct Parsing {
+  const CLI::App& app;
+  const Console& console;
+};
+
+const Parsing* current_parsing = nullptr;
 
 // Collects what may follow each command, such as "faultline layout score".
 // NOLINTNEXTLINE(misc-no-recursion): two levels
 void collect_words(const CLI::App& verb, const std::string& path,
                    std::map<std::string, Names>& words) {
   words[path] = path == "faultline" ? Names{"--help", "--version"} : options_of(verb);
-  if (std::ranges::count(kWithPrograms, path.substr(path.find(' ') + 1)) > 0)
-    words[path].insert(words[path].end(),
-                       {"--app", "--exit", "--allow-commands", "--brokers", "--clients"});
   for (const CLI::App* each : verbs_of(verb)) {
     words[path].push_back(each->get_name());
     collect_words(*each, path + " " + each->get_name(), words);
@@ -136,15 +188,12 @@ std::string idle_options_text(const CLI::App& app) {
   if (app.get_subcommands().empty()) return {};
   const CLI::App& verb = *app.get_subcommands().front();
   const std::string& name = verb.get_name();
-  // A recorded run already has its programs; options only permit them.
-  std::string text;
+  std::string text = doubtful_values_text(chosen_verb(app));
   for (const std::string option :
-       {"--app", "--exit", "--allow-commands", "--brokers", "--clients"}) {
+       {"--app", "--exit", "--allow-commands", "--brokers", "--clients", "--copy-limit"}) {
     if (name == "review" && app.count("--app") > 0) break;  // it refuses what does not apply
     const bool applies = name == "init" ? option == "--brokers" && verb.count("--list") == 0
-                                        : std::ranges::count(kWithPrograms, name) > 0 &&
-                                              (name != "replay" || option != "--exit") &&
-                                              (name != "events" || option == "--allow-commands");
+                                        : std::ranges::count(options_of(verb), option) > 0;
     if (app.count(option) > 0 && !applies)
       text += fmt::format("faultline: warning: {} has no effect on `{}`\n", option, name);
   }
@@ -230,26 +279,37 @@ std::string help_text(const CLI::App& app) {
     }
   }
   ASSERT_OP(shown, ==, app.get_subcommands([](const CLI::App*) { return true; }).size());
-  return text +
-         "\nAll commands take --color auto, always or never. --version prints the version.\n" +
-         app.get_footer();
+  return text + std::string(kCommonFooter);
 }
 
-std::string mistake_text(const CLI::App& app, const CLI::Error& error) {
-  const CLI::App* parent = &app;
-  const CLI::App* verb = &app;
-  std::string path = app.get_name();
-  while (!verb->get_subcommands().empty()) {
-    parent = verb;
-    verb = verb->get_subcommands().front();
-    path += " " + verb->get_name();
+std::optional<Exit> answer_to(const std::exception& thrown) {
+  if (current_parsing == nullptr) return std::nullopt;
+  const auto& [app, console] = *current_parsing;
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-static-cast-downcast): the callers know the type
+  const auto& error = static_cast<const CLI::Error&>(thrown);
+  if (error.get_exit_code() != 0) {
+    console.complain(mistake_text(app, error));
+    return Exit::kBadUsage;
   }
-  // Report an unexpected word first: it is often the reason why a required one is missing.
-  const Names unexpected = app.remaining(true);
-  return fmt::format(
-      "{}\nTry: {} --help",
-      unexpected.empty() ? error.what() : unexpected_text(*parent, *verb, unexpected.front()),
-      path);
+  const CLI::App& verb = chosen_verb(app);
+  console.print(app.count("--version") > 0 ? fmt::format("faultline {}\n", this_version())
+                : &verb == &app            ? help_text(app)
+                                           : page_text(verb));
+  return Exit::kHeld;
+}
+
+std::optional<Exit> parse_arguments(CLI::App& app, std::span<const std::string> arguments,
+                                    const Console& console) {
+  const Parsing parsing{app, console};
+  current_parsing = &parsing;
+  std::optional<Exit> exit;
+  try {
+    app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
+  } catch (const CLI::Error& error) {
+    exit = answer_to(error);
+  }
+  current_parsing = nullptr;
+  return exit;
 }
 
 }  // namespace faultline::cli

@@ -3,11 +3,16 @@
 // line.
 #pragma once
 
+#include <exception>
+#include <optional>
+#include <span>
 #include <string>
+
+#include "analysis/cli/console.h"
+#include "analysis/cli/exit.h"
 
 namespace CLI {
 class App;
-class Error;
 }  // namespace CLI
 
 namespace faultline::cli {
@@ -16,9 +21,13 @@ namespace faultline::cli {
 // help_arguments.cc.
 std::string help_text(const CLI::App& app);
 
-// Call it after `app` has rejected a command line. Returns what is wrong, what was probably meant,
-// and which help to read.
-std::string mistake_text(const CLI::App& app, const CLI::Error& error);
+// Parses a command line. If it asks for help or is wrong, prints the answer and returns the exit
+// code. The answer to a mistake says what was probably meant, and which help to read.
+std::optional<Exit> parse_arguments(CLI::App& app, std::span<const std::string> arguments,
+                                    const Console& console);
+// Prints that answer for an exception of CLI11. WebAssembly cannot catch one, so it calls this
+// where the exception is thrown. Returns nothing outside parse_arguments().
+std::optional<Exit> answer_to(const std::exception& thrown);
 
 // Returns a warning for each option of an accepted command line that has no effect.
 std::string idle_options_text(const CLI::App& app);

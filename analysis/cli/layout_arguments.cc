@@ -218,7 +218,8 @@ void add_plan(CLI::App& layout, LayoutOptions& options) {
       "plan", "Size a new cluster: brokers, partitions, disks, a layout, its price");
   for (const layout::PlanOption& each : layout::plan_options())
     verb->add_option_function<std::string>(
-            each.name,
+            each.name +
+                std::string(each.name == std::string("--partition-count") ? ",--partitions" : ""),
             [&options, name = each.name](const std::string& text) { options.sizing[name] = text; },
             each.about)
         ->default_str(each.usual);

@@ -8,7 +8,6 @@
 #include "analysis/cli/files.h"
 #include "analysis/cli/passwords.h"
 #include "analysis/cli/playground_options.h"
-#include "analysis/explain/why/recorded_run.h"
 #include "analysis/web/playground/page.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/units.h"
@@ -30,18 +29,14 @@ std::expected<playground::PageOpening, Exit> opening_of(const PlaygroundOptions&
     opening.at_ns = at->ns;
   }
   if (options.file.empty()) return opening;
-  const Result<std::string> bytes = read_file(options.file);
-  if (bytes && bytes->starts_with("flrun")) {
-    const Result<sim::RunFile> run = sim::decode_run(as_bytes(*bytes));
-    if (!run) {
-      console.complain(fmt::format("faultline: {}: {}\n", options.file, run.error().to_string()));
-      return std::unexpected(Exit::kBadUsage);
-    }
-    opening.scenario = why::scenario_text_of(run->info);
+  const auto source = load_source(options.file, options.seed, console, options.sets);
+  if (!source) return std::unexpected(source.error());
+  if (const std::optional<sim::RunFile>& run = source->run; run && source->is_as_recorded) {
+    opening.scenario = source->scenario;
     opening.seed = run->info.seed;
     return opening;
   }
-  const auto scenario = load_scenario(options.file, options.sets, console);
+  const auto scenario = load_scenario(*source, options.sets, console);
   if (!scenario) return std::unexpected(scenario.error());
   opening.seed = options.seed.value_or(scenario->seed);
   opening.scenario = scenarios::to_json(*scenario);

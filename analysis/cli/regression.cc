@@ -105,7 +105,7 @@ Exit write_test(const shrink::Shrunk& shrunk, const std::string& path, const Con
       "It exits with 1 until the bug is fixed, and then with 0.{}{}",
       limit.empty() ? "" : fmt::format(" Its limit is {}.", limit),
       has_library ? " To test another version of the library, add --clients FOLDER." : "");
-  console.print(fmt::format("  test      faultline check {} --seeds {}{}\n            {}\n",
+  console.print(fmt::format("  test      faultline check {} --seed {}{}\n            {}\n",
                             shell_quoted(path), test.seed, permission_for(test),
                             wrapped(text, console.columns, 12)));
   return Exit::kHeld;

@@ -35,7 +35,7 @@ Result<std::string> draw_model_run(const sim::RunFile& run) {
 // Those of two sites can only be drawn one site at a time.
 bool needs_summary(const Source& source, const ReportOptions& options) {
   constexpr double kEventBytesMax = 1e9;
-  if (source.run && options.sets.empty()) return false;
+  if (source.is_as_recorded) return false;
   std::vector<scenarios::Override> sets;
   std::ranges::transform(options.sets, std::back_inserter(sets), scenarios::parse_override);
   const auto parsed =
@@ -89,11 +89,11 @@ Result<> write_report(sim::RunFile run, std::string replay, const std::string& p
 
 Exit report(const ReportOptions& options, const Console& console) {
   const std::string out = options.out.empty() ? options.run + ".html" : options.out;
-  auto source = read_source(options.run, console);
+  auto source = load_source(options.run, options.seed, console, options.sets);
   if (!source) return source.error();
   if (!options.is_playable && console.site.empty() && needs_summary(*source, options))
     return report_summary(*source, options, out, console);
-  const bool is_recorded = source->run && options.sets.empty();
+  const bool is_recorded = source->is_as_recorded;
   auto run =
       load_whole_run(std::move(*source), options.seed, console, /*json=*/false, options.sets);
   if (!run) return run.error();

@@ -141,7 +141,7 @@ Result<shrink::Shrunk> shrink_until(Clock::time_point end, const Past& past,
 }  // namespace
 
 Exit shrink(const ShrinkVerbOptions& options, const Console& console) {
-  const auto past = load_past(options.run, options.seed, console);
+  const auto past = load_past(options.run, options.seed, console, options.sets);
   if (!past) return past.error();
   const std::optional<Duration> budget = scenarios::parse_duration(options.budget);
   if (!budget || budget->ns <= 0) {

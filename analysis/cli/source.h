@@ -21,6 +21,7 @@ struct Source {
   std::optional<layout::PlannedScenario> plan{};  // set if it is a cluster plan
   // Why a recorded run has no scenario to start from, and what to do instead; otherwise empty.
   std::string objection{};
+  bool is_as_recorded = false;  // a recorded run that no option changes; see load_source()
 };
 
 // Reads a scenario, a recorded run or a cluster plan. "-" is the standard input. Twins in the

@@ -74,6 +74,7 @@ struct WhyOptions {
   uint64_t compare = 40;         // similar runs, to find the decision that made the difference
   std::string since;             // an earlier build of this program; empty: none
   bool json = false;
+  std::vector<std::string> sets{};
 };
 Exit why(const WhyOptions& options, const Console& console);
 
@@ -85,6 +86,7 @@ struct ShrinkVerbOptions {
   std::string budget = "60s";    // real time, not simulated
   std::string out;               // empty: standard output
   std::string test;              // a file for the regression test; may be empty
+  std::vector<std::string> sets{};
 };
 Exit shrink(const ShrinkVerbOptions& options, const Console& console);
 

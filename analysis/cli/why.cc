@@ -50,14 +50,6 @@ static std::expected<sim::RunFile, Exit> at_chosen_site(sim::RunFile run, const 
   return why::site_view(std::move(run), *scenario, site_index(*scenario, console.site));
 }
 
-std::expected<sim::RunFile, Exit> load_whole_run(const std::string& path,
-                                                 std::optional<uint64_t> seed,
-                                                 const Console& console, bool json) {
-  auto source = read_source(path, console);
-  if (!source) return std::unexpected(source.error());
-  return load_whole_run(std::move(*source), seed, console, json, {});
-}
-
 std::expected<sim::RunFile, Exit> load_whole_run(Source source, std::optional<uint64_t> seed,
                                                  const Console& console, bool json,
                                                  std::span<const std::string> sets) {
@@ -65,11 +57,7 @@ std::expected<sim::RunFile, Exit> load_whole_run(Source source, std::optional<ui
     console.complain(fmt::format("faultline: {}{}\n", source.path, why));
     return std::unexpected(Exit::kBadUsage);
   };
-  if (source.run && sets.empty()) {
-    const sim::RunInfo& info = source.run->info;
-    if (seed && *seed != info.seed)
-      return refuse(fmt::format(" was recorded with seed {}; leave out --seed", info.seed));
-    warn_of_unplayed_options(info.scenario, source.path, console);
+  if (source.run && source.is_as_recorded) {
     Result<sim::RunFile> run = why::with_events(std::move(*source.run), permitted_host(console));
     if (!run) return refuse(": " + run.error().to_string());
     return at_chosen_site(std::move(*run), console);
@@ -161,7 +149,10 @@ Result<void> add_chances(const sim::RunFile& run, uint64_t futures,
 }  // namespace
 
 Exit why(const WhyOptions& options, const Console& console) {
-  const auto run = load_whole_run(options.run, options.seed, console, options.json);
+  auto source = load_source(options.run, options.seed, console, options.sets);
+  if (!source) return source.error();
+  const auto run =
+      load_whole_run(std::move(*source), options.seed, console, options.json, options.sets);
   if (!run) return run.error();
   Result<why::ExplainOptions> explain_options = why::ExplainOptions{.property = options.property};
   std::optional<symptom::Symptom> symptom;

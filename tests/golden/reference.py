@@ -27,19 +27,14 @@ def wrapped(line: str, indent: int) -> str:
 
 
 def block(text: str) -> str:
-    return "\n".join(["```text", *(wrapped(line, 30) for line in text.strip().splitlines()), "```"])
-
-
-def with_default(option: re.Match[str]) -> str:
-    name = f"{option[1]}={option[2]}{option[3] or ''}{option[4] or ''}"
-    return name.ljust(30) if len(name) < 30 else name + "\n" + " " * 30
+    return "\n".join(["```text", *(wrapped(line, 28) for line in text.strip().splitlines()), "```"])
 
 
 def command(program: str, path: list[str], printed: set[str]) -> Iterator[str]:
     """Yields the sections of a command and its subcommands. A paragraph that is in `printed` is shortened."""
-    text = re.sub(r"(?m)^(  -h,--help .*|Options:|Positionals:)\n", "", output(program, *path, "--help"))
-    # CLI11 2.1 prints a default as TEXT=never, and 2.3 as TEXT [never].
-    text = re.sub(r"(?m)^(  \S+ [A-Z]+(?::.*?)?) \[(\S+)\] ( \.\.\.)?( Needs: \S+)?\s*", with_default, text)
+    text = re.sub(r"(?m)^  -h, --help .*\n?", "", output(program, *path, "--help"))
+    text = re.sub(r"(?<=\S)\n {28}(?=\S)", " ", text)  # a page of the manual is wider than a terminal
+    text = re.sub(r"(?m)^Examples:\n", "", re.sub(r"(?m)^  (# .*)\n(  faultline .*)", r"\2    \1", text))
     parts = []
     for part in re.split(r"\n\n+", text):
         if part not in printed or part.startswith(" "):
@@ -49,7 +44,7 @@ def command(program: str, path: list[str], printed: set[str]) -> Iterator[str]:
         printed.add(part)
     yield f"\n#{'#' * len(path)} {' '.join(path)}\n"
     yield block("\n".join(parts))
-    for name, _ in NAMED_ROW.findall(text.partition("Subcommands:")[2].split("\n\n")[0]):
+    for name, _ in NAMED_ROW.findall(text.partition("Commands:")[2].split("\n\n")[0]):
         yield from command(program, [*path, name], printed)
 
 

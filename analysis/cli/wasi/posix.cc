@@ -4,15 +4,11 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <optional>
 #include <string_view>
 #include <typeinfo>
 
-namespace {
-
-constexpr int kBadUsage = 64;
-constexpr int kToolBug = 70;
-
-}  // namespace
+#include "analysis/cli/help_arguments.h"
 
 extern "C" {
 
@@ -32,15 +28,13 @@ void __cxa_free_exception(void* thrown) { std::free(thrown); }
 // All exceptions of CLI11, nlohmann/json and the standard library derive from std::exception, which
 // is their first base class.
 [[noreturn]] void __cxa_throw(void* thrown, std::type_info* type, void (*)(void*)) {
-  const std::string_view name = type->name();
-  if (name.contains("CallFor")) {  // help or the version
-    std::puts(static_cast<const std::exception*>(thrown)->what());
-    std::exit(0);
-  }
-  const bool is_usage = name.contains("CLI");
-  std::fprintf(stderr, "faultline: %s%s\n", is_usage ? "" : "a bug in this program: ",
-               static_cast<const std::exception*>(thrown)->what());
-  std::exit(is_usage ? kBadUsage : kToolBug);
+  using faultline::cli::Exit;
+  const auto& error = *static_cast<const std::exception*>(thrown);
+  if (std::string_view(type->name()).contains("CLI"))
+    if (const std::optional<Exit> exit = faultline::cli::answer_to(error))
+      std::exit(static_cast<int>(*exit));
+  std::fprintf(stderr, "faultline: a bug in this program: %s\n", error.what());
+  std::exit(static_cast<int>(Exit::kToolBug));
 }
 
 void* __cxa_begin_catch(void* thrown) { return thrown; }

@@ -97,6 +97,13 @@ std::string variable_of(const Image* image, std::string name) {
   return std::string(image->prefix) + name;
 }
 
+Settings others_of(const Container& container) {
+  Settings others{{"image", container.image}};
+  for (const auto& [name, value] : container.environment)
+    if (name.ends_with("CLUSTER_ID")) others["cluster.id"] = value;
+  return others;
+}
+
 }  // namespace
 
 std::string setting_of(const std::string& variable) {
@@ -133,9 +140,7 @@ bool runs_kafka(const Container& container) {
 Result<Node> node_of(Sources& sources, const Container& container) {
   const Image* const image = image_of(container);
   Node node{.name = container.name, .settings = settings_of(container, image)};
-  node.others["image"] = container.image;
-  for (const auto& [name, value] : container.environment)
-    if (name.ends_with("CLUSTER_ID")) node.others["cluster.id"] = value;
+  node.others = others_of(container);
   const auto preset = [&](const char* name, const char* text, const char* whose) {
     node.settings.try_emplace(
         name, Value{variable_of(container.mounted.empty() ? image : nullptr, name), text,

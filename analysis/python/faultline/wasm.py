@@ -16,9 +16,11 @@ from pathlib import Path
 
 import wasmtime
 
+from faultline.program import wasm_module
 from faultline.wasm_tools import run_tool
 
 _TOOL_BUG, _INTERRUPTED = 70, 130
+_MODULES_KEPT = 3  # environments with different versions share the cache
 _ROOT = 3  # the descriptor of the first folder of _roots()
 _UNTIL_INTERRUPTED = 1  # an epoch ends with Ctrl-C
 _DRIVE = re.compile(r"([A-Za-z]):[\\/]")
@@ -102,11 +104,14 @@ def run(module: Path, arguments: Sequence[str]) -> "subprocess.CompletedProcess[
                                            err.read_text(encoding="utf-8"))
 
 
+def launched_module() -> Path:
+    """Returns the module for the wheel's own commands. $FAULTLINE may name one of those, or a native program."""
+    return wasm_module() or Path(__file__).with_name("faultline.wasm.gz")
+
+
 def main() -> int:
     """The command `faultline`."""
-    from faultline.program import wasm_module
-    module = wasm_module()
-    assert module is not None
+    module = launched_module()
     version = module.with_name("version.txt")
     if sys.argv[1:] == ["--version"] and version.exists():
         print("faultline", version.read_text(encoding="utf-8").strip())
@@ -178,9 +183,8 @@ def _compiled(engine: wasmtime.Engine, module: Path) -> wasmtime.Module:
         with tempfile.NamedTemporaryFile(dir=folder, delete=False) as file:
             file.write(compiled.serialize())
         os.replace(file.name, folder / name)
-        for old in folder.glob("*.cwasm"):
-            if old.name != name:
-                old.unlink()
+        for old in sorted(folder.glob("*.cwasm"), key=os.path.getmtime)[:-_MODULES_KEPT]:
+            old.unlink()
     except OSError:
         pass  # the next process compiles it again
     return compiled

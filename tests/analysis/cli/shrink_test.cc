@@ -28,19 +28,15 @@ TEST(ShrinkVerb, a_run_becomes_a_scenario_that_runs_and_explains) {
   EXPECT_NE(faultline({"why", small}).out.find("decides"), std::string::npos);
 }
 
-TEST(ShrinkVerb, a_recorded_run_has_its_own_seed) {
+TEST(ShrinkVerb, another_seed_starts_from_the_scenario_of_a_recorded_run) {
   const Scratch scratch;
   const std::string run = scratch.file("r.flrun");
-  faultline({"run", scratch.write("b.json", kBroken), "--seed", "3", "--out", run});
-  const std::vector<std::vector<std::string>> verbs = {
-      {"shrink", run}, {"branch", run, "--at", "1s"}, {"why", run}};
-  for (std::vector<std::string> verb : verbs) {
-    verb.insert(verb.end(), {"--seed", "4"});
-    const Captured refused = faultline(verb);
-    EXPECT_EQ(refused.exit, Exit::kBadUsage) << verb.front();
-    EXPECT_TRUE(refused.err.ends_with("r.flrun was recorded with seed 3; leave out --seed\n"))
-        << refused.err;
-  }
+  const std::string scenario = scratch.write("b.json", kBroken);
+  faultline({"run", scenario, "--seed", "3", "--out", run});
+  const Captured changed = faultline({"shrink", run, "--seed", "4"});
+  EXPECT_EQ(changed.exit, Exit::kHeld) << changed.err;
+  EXPECT_EQ(changed.out, faultline({"shrink", scenario, "--seed", "4"}).out);
+  EXPECT_NE(changed.out, faultline({"shrink", run}).out);
 }
 
 TEST(ShrinkVerb, without_a_file_the_scenario_is_the_output) {

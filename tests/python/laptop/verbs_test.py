@@ -106,6 +106,17 @@ def test_the_others_name_the_native_programs(environment, tmp_path, command):
     assert done.returncode not in (0, 1, 70) and "needs the native programs" in done.stdout + done.stderr
 
 
+@pytest.mark.parametrize("command", ["reveiw", "lint --canonicl", "run", "run a --seed x", "layout propse", "--help", "layout plan --help"])
+def test_help_and_hints_are_those_of_the_native_program(environment, tmp_path, command):
+    expected, done = run(_NATIVE, command, tmp_path), run(environment / "bin/faultline", command, tmp_path)
+    assert (done.returncode, done.stdout, done.stderr) == (expected.returncode, expected.stdout, expected.stderr)
+
+
+def test_the_variable_may_name_the_wheel(environment):
+    program = environment / "bin/faultline"
+    subprocess.run([program, "help"], env={"HOME": str(environment), "FAULTLINE": str(program)}, check=True)
+
+
 def test_files_are_written_through_links(environment, tmp_path):
     (tmp_path / "real").mkdir()
     (tmp_path / "real/a.xml").touch()
