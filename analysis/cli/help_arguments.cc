@@ -193,7 +193,8 @@ std::string idle_options_text(const CLI::App& app) {
        {"--app", "--exit", "--allow-commands", "--brokers", "--clients", "--copy-limit"}) {
     if (name == "review" && app.count("--app") > 0) break;  // it refuses what does not apply
     const bool applies = name == "init" ? option == "--brokers" && verb.count("--list") == 0
-                                        : std::ranges::count(options_of(verb), option) > 0;
+                                        : std::ranges::count(options_of(verb), option) > 0 &&
+                                              (name != "replay" || option != "--exit");
     if (app.count(option) > 0 && !applies)
       text += fmt::format("faultline: warning: {} has no effect on `{}`\n", option, name);
   }

@@ -68,8 +68,7 @@ std::vector<const CLI::Option*> program_options_of(const CLI::App& verb) {
   return verb.get_parent()->get_options([&](const CLI::Option* option) {
     if (option->get_group() != "programs") return false;
     if (command == "events") return option->get_name() == "--allow-commands";
-    return std::ranges::count(kStartPrograms, command) > 0 &&
-           (command != "replay" || option->get_name() != "--exit");
+    return std::ranges::count(kStartPrograms, command) > 0;
   });
 }
 

@@ -25,7 +25,7 @@ class Ledger(InFolder):
         result = json.loads(self.faultline(code, *words, "--json", "--no-try", "--app-output", "printed.txt"))
         printed = (self.folder / "printed.txt").read_text(encoding="utf-8")
         lists = collections.defaultdict(list)
-        for second, number in re.findall(r"^ *(\d+)\.\d+ s +results +\D*(1357\d{6})", printed, re.MULTILINE):
+        for second, number in re.findall(r"^ *(\d+)\.\d+ s +results .*?(1357\d{6})", printed, re.MULTILINE):
             lists[int(second) // 5].append(number)
         return result, set(re.findall(r"accepted (\d+)", printed)), collections.Counter(lists[max(lists)] if lists else [])
 
