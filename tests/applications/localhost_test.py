@@ -63,7 +63,7 @@ for address in ("Kafka", 29092), ("192.168.1.7", 9094), ("mq.example", 7777), ("
         self.assertEqual(["true", "ENODATA", "ENOTFOUND"], self.printed("node dns.js"))
 
     def test_a_job_in_the_background_has_a_standard_input(self):
-        self.assertEqual(["0"], self.printed("cat & wait $!; echo $?"))
+        self.assertEqual(["ran", "0"], self.printed("/bin/echo ran & wait; cat & wait $!; echo $?"))
 
 
 if __name__ == "__main__":

@@ -229,11 +229,15 @@ std::optional<int64_t> replace_standard_stream(Caller& caller, uint64_t flags) {
   Descriptors& descriptors = caller.process().descriptors;
   for (const int low : {0, 1, 2}) {
     if (descriptors.find(low) != nullptr) continue;
-    const int64_t opened = caller.perform(caller.call());
+    // perform() can replace the held call only once.
+    const auto execute = [&](const SystemCall& call) {
+      return caller.system.tracer.interject(caller.thread.real, call);
+    };
+    const int64_t opened = execute(caller.call());
     if (opened < 0) return opened;
     const auto high = static_cast<uint64_t>(opened);
-    caller.perform({.number = SYS_dup2, .args = {high, static_cast<uint64_t>(low)}});
-    caller.perform({.number = SYS_close, .args = {high}});
+    execute({.number = SYS_dup2, .args = {high, static_cast<uint64_t>(low)}});
+    if (opened != low) execute({.number = SYS_close, .args = {high}});
     descriptors.set(low, caller.system.files.add(std::make_unique<KernelFile>()),
                     (flags & O_CLOEXEC) != 0);
     return low;

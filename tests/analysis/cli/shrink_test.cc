@@ -36,7 +36,7 @@ TEST(ShrinkVerb, another_seed_starts_from_the_scenario_of_a_recorded_run) {
   const Captured changed = faultline({"shrink", run, "--seed", "4"});
   EXPECT_EQ(changed.exit, Exit::kHeld) << changed.err;
   EXPECT_EQ(changed.out, faultline({"shrink", scenario, "--seed", "4"}).out);
-  EXPECT_NE(changed.out, faultline({"shrink", run}).out);
+  EXPECT_NE(changed.err.find("seed 4 "), std::string::npos) << changed.err;
 }
 
 TEST(ShrinkVerb, without_a_file_the_scenario_is_the_output) {

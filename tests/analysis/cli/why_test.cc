@@ -30,7 +30,8 @@ TEST(Why, a_scenario_and_its_recorded_run_have_one_story) {
   EXPECT_NE(of_run.out.find("\nRUN       loss  seed 1 "), std::string::npos) << of_run.out;
   EXPECT_EQ(faultline({"why", file}).out, of_run.out);
   EXPECT_NE(faultline({"why", file, "--seed", "2"}).out, of_run.out);
-  EXPECT_EQ(faultline({"why", run, "--seed", "2"}).exit, Exit::kBadUsage);
+  EXPECT_EQ(faultline({"why", run, "--seed", "2"}).out,
+            faultline({"why", file, "--seed", "2"}).out);
 }
 
 TEST(Why, json_names_the_steps) {

@@ -13,7 +13,8 @@ TEST(Addresses, name_each_machine_and_nobody_else) {
   EXPECT_EQ(addresses.address_of("b2"), 0x0a070002U);
   EXPECT_EQ(addresses.own(), 0x0a070003U);
   EXPECT_EQ(addresses.host_at(0x7f000001), "localhost");
-  EXPECT_EQ(addresses.host_at(0x08080808), "nobody there");
+  EXPECT_EQ(addresses.host_at(0x08080808), "8.8.8.8");
+  EXPECT_FALSE(addresses.is_machine(0x08080808));
   EXPECT_EQ(addresses.hosts_file(),
             "127.0.0.1 localhost\n10.7.0.1 b1\n10.7.0.2 b2\n10.7.0.3 app\n");
 }
