@@ -70,7 +70,7 @@ class Replay(Checkout):
             answer = json.loads(done.stdout)["replay"]
             self.assertEqual((code, code != 3, finding, inputs), (done.returncode, answer["same_run"], answer["finding"].split(":")[0], answer["inputs"]))
         self.assertEqual(66, self.faultline("replay", "../a.flrun", "--allow-commands", "--brokers", "kafka-9.9.9").returncode)
-        self.assertIn("kafka-9.9.9", self.faultline("why", "../a.flrun", "--allow-commands", "--brokers", "kafka-9.9.9").stderr)
+        self.assertIn("Kafka 9.9.9 was not found", self.faultline("why", "../a.flrun", "--allow-commands", "--brokers", "kafka-9.9.9").stderr)
 
     def test_a_variable_is_an_input(self):
         self.assertRegex(self.replayed("echo $HOME", "echo $HOME", env={**os.environ, "HOME": "/elsewhere"}), "(?s)^3 .*another variable has changed")
