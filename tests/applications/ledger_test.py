@@ -143,7 +143,7 @@ class Gateways(Ledger):
         result, rows = self.review(1, "gateway.py broker.example:7777 hasty message.timeout.ms=600000", "--send", SEND, "--results", DECODE)
         self.assertEqual(["refused-writes", "sigterm", "kill"], [each["id"] for each in result["findings"]])
         self.assertIn("while its writes have waited", rows["kill"]["where"])
-        _, accepted, listed = self.recount(*shlex.split(rows["kill"]["replay"])[1:], code=2)
+        _, accepted, listed = self.recount(*shlex.split(rows["kill"]["replay"])[1:], code=0)
         self.assertEqual((162 - len(accepted), len(accepted - set(listed))), (rows["kill"]["refused"], rows["kill"]["dropped"]))
 
     def test_refusals_are_no_weakness_unless_they_never_end(self):
