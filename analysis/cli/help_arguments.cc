@@ -169,6 +169,7 @@ struct Parsing {
   const Console& console;
 };
 
+// NOLINTNEXTLINE(cppcoreguidelines-avoid-non-const-global-variables): a throw passes no context
 const Parsing* current_parsing = nullptr;
 
 // Collects what may follow each command, such as "faultline layout score".
