@@ -39,8 +39,8 @@ def sites(scratch: Scratch, _page: str) -> Figures:
     failover = mirrored["failover"]
     yield ("| acknowledged records that the west lacks | {} | {}, the last {} s |",
            stretched["lost"] or "none", failover["stranded"], f"{failover['recovery_point_ms'] / 1000:.1f}")
-    yield "| records read twice | {} | {} |", stretched["account"]["billing"]["read_again"] or "none", f"{failover['read_twice']:,}"
-    yield ("| longest wait | {} s (`request.timeout.ms`) | {} s,",
+    yield "| reprocessed records | {} | {} |", stretched["account"]["billing"]["read_again"] or "none", f"{failover['read_twice']:,}"
+    yield ("| longest stall | {} s (`request.timeout.ms`) | {} s,",
            round(stretched["stalls"][0]["ms"] / 1000), round(failover["recovery_time_ms"] / 1000))
     yield "| median time to an acknowledgement | {} ms | {} ms |", *(round(run["account"]["shop"]["latency_ms"]["p50"]) for run in (stretched, mirrored))
     yield "| none: offsets are copied every 60 s | {} |", f"{failover['read_twice']:,}"
