@@ -23,8 +23,8 @@ void play_trials(const scenarios::Scenario& scenario, scenarios::RunResult& run,
     });
     return !LongRun::is_interrupted();
   };
-  // Real programs need this process, and the portable build has no other.
-  if (scenario.host != nullptr || sizeof(void*) == 4) {
+  // Real programs need this process.
+  if (scenario.host != nullptr) {
     for (; done < trials.size() && goes_on(); ++done) trials.take(done, trials.play(done, goes_on));
     return trials.finish();
   }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Protocol: a child reads seeds of 8 bytes. It answers with three lengths of 4 bytes each, then an
-// outcome, a report and the files of programs.
+// Protocol: a child reads seeds of 8 bytes, and answers each with a message (pool_message.h).
 #include "analysis/search/pool.h"
 
 #include <algorithm>
@@ -13,18 +12,17 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 #include <sys/poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "analysis/search/child.h"
+#include "analysis/search/pool_message.h"
 #include "broker/base/assert.h"
 
 namespace faultline::search {
 namespace {
 
-constexpr size_t kHeadBytes = 12;
 constexpr int kCleaningMs = 500;
 
 int64_t now_ms() {
@@ -55,7 +53,7 @@ bool write_all(int file, const char* at, size_t count) {
   return true;
 }
 
-// Returns the last line that a child wrote to its standard error, usually that of an ASSERT.
+// Returns the end of what a child wrote to its standard error.
 std::string last_words(std::FILE* file) {
   std::string text;
   std::rewind(file);
@@ -64,18 +62,7 @@ std::string last_words(std::FILE* file) {
     text.append(block, count);
     if (text.size() > (64 << 10)) text.erase(0, text.size() - (32 << 10));
   }
-  while (text.ends_with('\n')) text.pop_back();
-  return text.substr(text.rfind('\n') + 1);  // npos + 1 == 0
-}
-
-// Removes the compared values from the text of a failed assertion: "x.cc:5: assertion failed: a < b
-// (3 and 2)". They differ between the runs of one bug.
-std::string_view without_values(std::string_view words) {
-  const size_t values = words.rfind(" (");
-  const bool has_values =
-      values != words.npos && words.ends_with(')') &&
-      words.substr(values + 2).find_first_not_of("-0123456789 and)") == words.npos;
-  return has_values ? words.substr(0, values) : words;
+  return text;
 }
 
 }  // namespace
@@ -148,17 +135,7 @@ void Pool::serve(int commands, int answers) {
   uint64_t seed = 0;
   while (read_all(commands, &seed, sizeof seed)) {
     try {
-      const Played played = play_(seed);
-      const std::string outcome = to_json(played.outcome);
-      const std::string files = nlohmann::json(played.program_files)
-                                    .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-      const uint32_t sizes[3] = {static_cast<uint32_t>(outcome.size()),
-                                 static_cast<uint32_t>(played.report.size()),
-                                 static_cast<uint32_t>(files.size())};
-      std::string message(reinterpret_cast<const char*>(sizes), kHeadBytes);
-      message += outcome;
-      message += played.report;
-      message += files;
+      const std::string message = to_message(play_(seed));
       if (!write_all(answers, message.data(), message.size())) break;
     } catch (const std::exception& error) {
       fmt::print(stderr, "exception: {}\n", error.what());
@@ -190,24 +167,6 @@ void Pool::give(uint64_t seed) {
   (void)write_all(worker.commands, reinterpret_cast<const char*>(&seed), sizeof seed);
 }
 
-std::unique_ptr<Played> Pool::receive(Worker& worker) {
-  if (worker.received.size() < kHeadBytes) return nullptr;
-  uint32_t sizes[3] = {};
-  std::memcpy(sizes, worker.received.data(), kHeadBytes);
-  if (worker.received.size() < kHeadBytes + sizes[0] + sizes[1] + sizes[2]) return nullptr;
-  auto played = std::make_unique<Played>();
-  Result<Outcome> outcome =
-      outcome_from_json(std::string_view(worker.received).substr(kHeadBytes, sizes[0]));
-  ASSERT(outcome.has_value());  // written by to_json()
-  played->outcome = std::move(*outcome);
-  played->report = worker.received.substr(kHeadBytes + sizes[0], sizes[1]);
-  nlohmann::json::parse(worker.received.substr(kHeadBytes + sizes[0] + sizes[1]))
-      .get_to(played->program_files);
-  worker.received.clear();
-  worker.is_busy = false;
-  return played;
-}
-
 // Handles a child that has died or hangs: its seed gets an outcome that says so, and a new child
 // replaces it.
 Played Pool::bury(Worker& worker, bool is_hung) {
@@ -215,16 +174,12 @@ Played Pool::bury(Worker& worker, bool is_hung) {
   int status = 0;
   while (::waitpid(worker.process, &status, 0) < 0 && errno == EINTR) {
   }
-  Played played;
-  Outcome& outcome = played.outcome;
-  outcome.seed = worker.seed;
-  outcome.crash = is_hung               ? "took too long"
-                  : WIFSIGNALED(status) ? fmt::format("signal {} ({})", WTERMSIG(status),
-                                                      ::strsignal(WTERMSIG(status)))
-                                        : fmt::format("exit code {}", WEXITSTATUS(status));
-  if (worker.words != nullptr) outcome.detail = last_words(worker.words);
-  outcome.signature = "crash: ";
-  outcome.signature += outcome.detail.empty() ? outcome.crash : without_values(outcome.detail);
+  std::string how = is_hung               ? "took too long"
+                    : WIFSIGNALED(status) ? fmt::format("signal {} ({})", WTERMSIG(status),
+                                                        ::strsignal(WTERMSIG(status)))
+                                          : fmt::format("exit code {}", WEXITSTATUS(status));
+  Played played =
+      crashed(worker.seed, std::move(how), worker.words != nullptr ? last_words(worker.words) : "");
   ::close(worker.commands);
   ::close(worker.answers);
   if (worker.words != nullptr) std::fclose(worker.words);
@@ -256,7 +211,11 @@ std::vector<Played> Pool::wait(int timeout_ms) {
         continue;
       }
       worker.received.append(block, static_cast<size_t>(got));
-      if (const auto played = receive(worker)) arrived.push_back(std::move(*played));
+      if (std::optional<Played> played = from_message(worker.received)) {
+        arrived.push_back(std::move(*played));
+        worker.received.clear();
+        worker.is_busy = false;
+      }
     } else if (is_hung) {
       arrived.push_back(bury(worker, true));
     }

@@ -37,8 +37,6 @@ class Pool {
 
   void start(Worker& worker);
   void stop(Worker& worker);
-  // Returns null if the answer is still incomplete.
-  std::unique_ptr<Played> receive(Worker& worker);
   Played bury(Worker& worker, bool is_hung);
   [[noreturn]] void serve(int commands, int answers);
 

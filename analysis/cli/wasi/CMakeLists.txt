@@ -20,10 +20,14 @@ faultline_library(
   APART left_out.cc pool.cc runs.cc workers.cc
   DEPS faultline_cli faultline_config_defs faultline_runtime)
 
+add_library(faultline_wasi_memory OBJECT memory.cc)
+target_link_libraries(faultline_wasi_memory PRIVATE faultline_options)
+target_compile_options(faultline_wasi_memory PRIVATE -mbulk-memory -fno-builtin -fno-exceptions)
+
 # topic_pattern.cc overrides the weak functions of no_patterns.cc, which is in faultline_groups_core.
 faultline_executable(
   faultline.wasm SRCS links.cc main.cc posix.cc tools.cc ../../../broker/groups/core/consumer/topic_pattern.cc DEPS faultline_wasi
-  PRIVATE_LIBS re2)
+  PRIVATE_LIBS re2 faultline_wasi_memory)
 faultline_substitute_posix(faultline.wasm)
 # CLI11 reads every fraction as a long double.
 target_link_libraries(
@@ -31,6 +35,7 @@ target_link_libraries(
 # As in analysis/web/playground: an overflow of the stack traps instead of overwriting data. Clang would run the optimizer of
 # Binaryen for minutes if it is installed, unless the link is not optimized.
 target_link_options(faultline.wasm PRIVATE -O0 -Wl,-z,stack-size=8388608,--stack-first,--gc-sections,--strip-all)
+target_link_options(faultline.wasm PRIVATE -Wl,--export-table,--export=__stack_pointer,--wrap=sysconf)  # see pool.cc
 foreach(call open filestat_get create_directory remove_directory unlink_file rename readlink)  # see links.cc
   target_link_options(faultline.wasm PRIVATE -Wl,--wrap=__wasi_path_${call})
 endforeach()

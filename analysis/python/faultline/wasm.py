@@ -11,6 +11,7 @@ import tempfile
 import threading
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import ExitStack, closing
 from functools import cache
 from pathlib import Path
 
@@ -18,6 +19,7 @@ import wasmtime
 
 from faultline.program import wasm_module
 from faultline.wasm_tools import run_tool
+from faultline.wasm_workers import Workers
 
 _TOOL_BUG, _INTERRUPTED = 70, 130
 _MODULES_KEPT = 3  # environments with different versions share the cache
@@ -36,8 +38,6 @@ class Program:
         self.engine = wasmtime.Engine(config)
         self.module = _compiled(self.engine, module)
         self._folder = module.parent
-        self._linker = self.new_linker()
-        self._linker.define_unknown_imports_as_traps(self.module)  # only the broker calls them
 
     def new_linker(self) -> wasmtime.Linker:
         """Returns a linker with the imports for files and tools."""
@@ -65,17 +65,30 @@ class Program:
             raise
         return codes[0] if codes else _TOOL_BUG
 
-    def _run(self, arguments: Sequence[str], wasi: wasmtime.WasiConfig) -> int:
-        wasi.argv = ["faultline", *map(_inside, arguments)]
+    def _instance(self, wasi: wasmtime.WasiConfig, resources: ExitStack) -> tuple[wasmtime.Store, wasmtime.Instance]:
         variables = {name: os.environ[name] for name in ("NO_COLOR", "COLUMNS", "LANG", "LC_ALL") if name in os.environ}
         wasi.env = [*variables.items(), ("PWD", _inside(os.getcwd())), ("FAULTLINE_WASM_FOLDER", _inside(str(self._folder)))]
         for root, name in _roots():
             wasi.preopen_dir(root, name)
-        with wasmtime.Store(self.engine) as store:
-            store.set_wasi(wasi)
-            store.set_epoch_deadline(_UNTIL_INTERRUPTED)
+        store = resources.enter_context(wasmtime.Store(self.engine))
+        store.set_wasi(wasi)
+        store.set_epoch_deadline(_UNTIL_INTERRUPTED)
+        linker = self.new_linker()
+        resources.enter_context(closing(Workers(self._worker))).define_in(linker)
+        linker.define_unknown_imports_as_traps(self.module)  # only the broker calls them
+        return store, linker.instantiate(store, self.module)
+
+    def _worker(self, errors: Path, resources: ExitStack) -> tuple[wasmtime.Store, wasmtime.Instance]:
+        wasi = wasmtime.WasiConfig()
+        wasi.stderr_file = str(errors)
+        return self._instance(wasi, resources)
+
+    def _run(self, arguments: Sequence[str], wasi: wasmtime.WasiConfig) -> int:
+        wasi.argv = ["faultline", *map(_inside, arguments)]
+        with ExitStack() as resources:
             try:
-                start = self._linker.instantiate(store, self.module).exports(store)["_start"]
+                store, instance = self._instance(wasi, resources)
+                start = instance.exports(store)["_start"]
                 assert isinstance(start, wasmtime.Func)
                 start(store)
             except wasmtime.ExitTrap as end:
@@ -121,7 +134,9 @@ def main() -> int:
     wasi.inherit_stdout()
     wasi.inherit_stderr()
     try:
-        return program(module).run(sys.argv[1:], wasi)
+        code = program(module).run(sys.argv[1:], wasi)
+        program(module).engine.increment_epoch()  # ends the workers that still simulate a seed
+        return code
     except KeyboardInterrupt:
         print("\nfaultline: interrupted", file=sys.stderr, flush=True)
         os._exit(_INTERRUPTED)  # Python would wait for the compiler's thread
@@ -158,7 +173,7 @@ def _take_result(caller: wasmtime.Caller, to: int) -> None:
 
 def _compile_with_progress(engine: wasmtime.Engine, code: bytes) -> wasmtime.Module:
     """The engine reports no progress, so a dot stands for two seconds."""
-    print("Preparing Faultline for this processor: up to a minute, once ", end="", file=sys.stderr, flush=True)
+    print("Preparing Faultline for this CPU: up to a minute, once ", end="", file=sys.stderr, flush=True)
     threads = ThreadPoolExecutor(1)
     compiling = threads.submit(wasmtime.Module, engine, code)
     threads.shutdown(wait=False)
