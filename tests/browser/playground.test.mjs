@@ -103,8 +103,8 @@ test("three brokers say what they wait for, and nobody is shown as worse than it
   await page.until(`${number("#writers", "acked")} > 80`, 60_000);
   const said = await page.evaluate("[...window.said]");
   assert.ok(said.some((text) => /^b1 is silent: its session has to expire first, [1-9] s left$/.test(text)), said.join("\n"));
-  assert.ok(said.includes("orders-0 in sync; no leader"), said.join("\n"));
-  assert.ok(!said.some((text) => text.includes("not in sync")), said.join("\n"));
+  assert.ok(said.includes("orders-0 in the ISR; no leader"), said.join("\n"));
+  assert.ok(!said.some((text) => text.includes("not in the ISR")), said.join("\n"));
   const held = await page.evaluate(`[...document.querySelector(".broker").querySelectorAll(".cache, .disk")].length`);
   assert.ok(held > 4, `the dead broker shows ${held} records`);
   await page.close();

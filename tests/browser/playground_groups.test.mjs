@@ -70,10 +70,10 @@ function read() {
     totals: figures(document.getElementById("group-totals")),
     members: all(".member:not([hidden]) h3").map((each) => each.textContent),
     choices: all("#groups :checked[name]").map((each) => each.value),
-    rows: all(".partition").map((row) => ({
+    rows: all(".partition").map((row, number) => ({
       figures: figures(row.querySelector("dl")), keys: row.querySelector(".keys").textContent.match(/[A-Z]/g) ?? [],
       twice: offsets(row.querySelector(".twice-list")), skipped: offsets(row.querySelector(".skipped-list")),
-      owners: all(".owners i", row).map((each) => each.textContent),
+      owners: all("i", all(".owners")[number]).map((each) => each.textContent),
       records: all(".record:not(.empty)", row).map((each) => ({ key: each.firstChild.textContent, offset: Number(each.lastChild.textContent), kinds: [...each.classList] })),
     })),
   };
@@ -83,7 +83,7 @@ const shown = () => page.evaluate(`(${read})()`);
 function compare({ rows, totals }, counted, when) {
   const essence = ({ figures, twice, skipped }) => ({ when, figures, twice, skipped });
   assert.deepEqual(rows.map(essence), counted.map(essence));
-  for (const [name, list] of [["read twice", "twice"], ["processed twice", "processedTwice"], ["skipped", "skipped"]])
+  for (const [name, list] of [["reprocessed", "twice"], ["finished twice", "processedTwice"], ["skipped", "skipped"]])
     assert.equal(Number(totals[name]), counted.flatMap((row) => row[list]).length, `${name} ${when}`);
   assert.equal(Number(totals.lag), counted.reduce((sum, row) => sum + Number(row.figures.lag), 0));
   counted.forEach((row, number) => {
@@ -105,7 +105,7 @@ for (const protocol of PROTOCOLS) {
         compare(await shown(), at(second), `at ${second} s`);
       }
       const { totals } = await shown();
-      assert.deepEqual([totals["read twice"] > 0, totals.skipped > 0], [commit === "after", commit === "before"]);
+      assert.deepEqual([totals.reprocessed > 0, totals.skipped > 0], [commit === "after", commit === "before"]);
     });
   }
 }
@@ -149,11 +149,11 @@ test("a slow consumer keeps its partition, and only that one lags", async () => 
 test("a stop harms no record; a kill repeats or skips some, depending on the commit", async () => {
   await open("#groups=kill&ms=10000");
   assert.match(await page.evaluate(text("status")), /^c3 is dead/);
-  const harm = async () => Object.entries((await shown()).totals).filter(([name, count]) => /twice|skipped/.test(name) && count > 0).map(([name]) => name).sort();
+  const harm = async () => Object.entries((await shown()).totals).filter(([name, count]) => /reprocessed|twice|skipped/.test(name) && count > 0).map(([name]) => name).sort();
   for (const protocol of PROTOCOLS) {
     for (const chapter of ["stop", "kill"]) {
       await visit(`${chapter}&protocol=${protocol}&ms=25000`);
-      assert.deepEqual(await harm(), chapter === "kill" ? ["processed twice", "read twice"] : [], protocol);
+      assert.deepEqual(await harm(), chapter === "kill" ? ["finished twice", "reprocessed"] : [], protocol);
       assert.equal(parseFloat((await shown()).totals["without owner"]) > 4, chapter === "kill", protocol);
       await choose("commit", "before");
       assert.deepEqual(await harm(), chapter === "kill" ? ["skipped"] : [], protocol);
@@ -187,6 +187,19 @@ test("the picture hatches the interruptions that the totals count", async () => 
   await open("#groups=kill&protocol=new&ms=25000");
   const { rows, totals } = await shown();
   assert.deepEqual([rows.flatMap((row) => row.owners).filter((owner) => owner === "").length, totals.interruptions], [1, "1"]);
+});
+
+test("the owners have a time axis of their own, apart from the offsets, and a kill is drawn at its time", async () => {
+  for (const [width, second, labels] of [[1366, 19, [0, 5, 10, 15, 20, 25, 30]], [360, 37, [10, 15, 20, 25, 30, 35]]]) {
+    await open(`#groups=kill&protocol=new&ms=${second * 1000}`, width);
+    const [ticks, [gap], [timeline], members] = await page.evaluate(`["#group-axis span", ".owners i:empty", "#group-timeline", ".member"].map((kind) =>
+      [...document.querySelectorAll(kind)].map((each) => ({ text: each.textContent, ...each.getBoundingClientRect().toJSON() })))`);
+    assert.deepEqual(ticks.map((tick) => tick.text), labels.map((label) => `${label} s`));
+    const [first, next] = ticks.map((tick) => tick.x + tick.width / 2);
+    const killed = labels[0] + 5 * (gap.x - first) / (next - first);
+    assert.ok(Math.abs(killed - 8) < 0.2, `the interruption begins at ${killed} s`);
+    assert.ok(members.every((member) => member.bottom <= timeline.top), "the consumers do not separate the timeline from the offsets");
+  }
 });
 
 test("after a click on Kill, Space pauses and does not start the consumer", async () => {

@@ -37,10 +37,12 @@ test("its commit has that fingerprint, too", (context) => {
   assert.ok(readme.stdout.includes(`fingerprint ${release.demo.fingerprint}`), "the README of the commit has another one");
 });
 
+test("the planner, to which it links when it is published, is beside it", () => assert.ok(existsSync(join(root, "docs", "planner.html"))));
+
 test("it is no larger than a photograph", () => assert.ok(text.length <= 3.5e6, `${text.length} bytes`));
 
 for (const [width, height] of [[1400, 900], [400, 800]]) {
-  test(`it begins with the story at ${width} pixels, and links to the planner`, { skip: !hasBrowser && "no browser" }, async () => {
+  test(`it begins with the story at ${width} pixels`, { skip: !hasBrowser && "no browser" }, async () => {
     const page = await browser.open(file, { width, height });
     const says = (text) => page.until(`document.querySelector("#say").textContent.includes(${JSON.stringify(text)})`, 60_000);
     await says("A waiter sends an order");
@@ -50,9 +52,6 @@ for (const [width, height] of [[1400, 900], [400, 800]]) {
     await page.key("ArrowRight");
     await says("All twelve orders are gone");
     assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "the page is wider than the window");
-    await page.evaluate(`document.querySelector("#skip").click()`);
-    await page.until(`document.querySelector(".doors a[data-release]").offsetHeight > 0`);
-    assert.ok(existsSync(join(root, "docs", await page.evaluate(`document.querySelector(".doors a[data-release]").getAttribute("href")`))));
     assert.deepEqual(await page.trouble(), []);
     await page.close();
   });

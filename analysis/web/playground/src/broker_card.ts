@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A broker as a machine: its state, its copies of the logs, and the faults that can be injected.
+// A broker as a machine: its state, its replicas, and the faults that can be injected.
 import { make, say } from "./dom.js";
 import { LogStrip, Window } from "./log_strip.js";
 import type { Broker, Log, State } from "./scene.js";
@@ -12,8 +12,8 @@ const STATES: Record<State, string> = {
 // As in a timeline. A node that is down stays down until the user starts it.
 const FAULTS: [string, string, object][] = [
   ["Kill", "The process is killed immediately. The machine and its page cache survive.", { kind: "kill", restart_after: "never" }],
-  ["Cut power", "The machine loses power immediately. Data that was not on the platter may be lost.", { kind: "power_loss", restart_after: "never", keep: 0 }],
-  ["Unplug 15 s", "The broker is cut off from everything else for 15 seconds.", { kind: "partition", for: "15s" }],
+  ["Cut power", "The machine loses power immediately. Data that was not on disk may be lost.", { kind: "power_loss", restart_after: "never", keep: 0 }],
+  ["Isolate 15 s", "The network cuts the broker off from everything else for 15 seconds.", { kind: "partition", for: "15s" }],
   ["Freeze 15 s", "The process is frozen for 15 seconds, as in a long garbage collection.", { kind: "pause", for: "15s" }],
 ];
 
@@ -61,7 +61,7 @@ export class BrokerCard {
       strip.draw(log, broker.state, windows.get(key)!, leaders.get(key));
     }
     const hidden = broker.logs.length - shown.length;
-    say(this.more, hidden > 0 ? `and ${hidden} more logs` : "");
+    say(this.more, hidden > 0 ? `and ${hidden} more replicas` : "");
     for (const button of this.faults) button.hidden = is_down;
     this.start.hidden = !is_down || !starts;
   }

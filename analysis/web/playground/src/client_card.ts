@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A client with its account and its current situation.
+// A client with its totals and its current situation.
 import { find, grouped, make, say, secondsText } from "./dom.js";
 import type { Client } from "./scene.js";
 
@@ -22,7 +22,7 @@ export class ClientCard {
     if (client.writes) {
       this.count("acked", client.wantsAcks ? client.acked : 0, client.lost > 0 ? "" : "good");  // some of them are lost
       this.count("no answer", client.sent - refused - (client.wantsAcks ? client.acked : 0), client.wantsAcks ? "warn" : "");
-      this.count("refused", refused, "warn");
+      this.count("failed", refused, "warn");
       this.count("lost", client.lost, "bad");
       if (!client.wantsAcks) say(this.values.get("lost")!, "?");
     } else {
@@ -44,7 +44,7 @@ export class ClientCard {
     const open = client.sent - client.acked - Object.values(client.refused).reduce((sum, count) => sum + count, 0);
     if (client.writes && client.waits > SHORT_NS) return ["warn", `waiting for ${open === 1 ? "an answer" : `${open} answers`}`];
     if (client.writes) return ["good", client.acked > 0 ? "every record is acknowledged" : "begins"];
-    return ["good", client.read > 0 ? "receives committed records" : "waiting for records"];
+    return ["good", client.read > 0 ? "reads up to the high watermark" : "waiting for records"];
   }
 
   private count(name: string, value: number, mood: string): void {

@@ -125,10 +125,10 @@ export class Controls {
     if (speed > 0) find<HTMLSelectElement>("speed").value = String(speed);
     this.playing = speed !== 0 && this.isShown;
     this.before = performance.now();
-    say(find("play"), this.playing ? "Stop" : "Play");
+    say(find("play"), this.playing ? "Pause" : "Play");
   }
 
-  // Plays the same run from its start with another setting, with the same faults at the same moments.
+  // Simulates the same run from its start with another setting, with the same faults at the same moments.
   private change(which: Switch, value: string): void {
     this.busy = this.busy.then(async () => {
       const wishes = { ...this.wishes, [which]: value };  // includes clicks from just before
@@ -156,7 +156,7 @@ export class Controls {
   private draw(is_live: boolean): void {
     const { now } = this.scene;
     say(find("clock"), this.timeText(now));
-    say(find("play"), this.playing ? "Stop" : "Play");
+    say(find("play"), this.playing ? "Pause" : "Play");
     const slider = find<HTMLInputElement>("slider");
     const width = Math.max(this.reached, 10e9);
     slider.max = String(width);

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows how the run ends if nothing else goes wrong, why, and how to reproduce it.
 import { find, grouped, make, say } from "./dom.js";
+import { linkCaveat } from "./links.js";
 import { packed } from "./scenario_link.js";
 import type { Ending } from "./scene.js";
 
-// The link opens the same run, which can be played for longer than the one that was saved.
+// The link opens the same run, which can continue for longer than the one that was saved.
 async function linkTo(scenario: string, until: number): Promise<string> {
   const longer = JSON.parse(scenario) as { until: { time: string } };
   longer.until.time = `${Math.round(until / 1e6)}ms`;
@@ -33,7 +34,7 @@ export class EndingView {
 
   fail(why: string): void { this.text.replaceChildren(make("p", {}, why)); }
 
-  // `until` is how long the run can still be played.
+  // `until` is how long the run can still continue.
   tell(ending: Ending, until: number): void {
     const file = `${ending.name}.json`;
     const save = make("button", { type: "button" }, `Save ${file}`);
@@ -48,13 +49,15 @@ export class EndingView {
     const outcome = ending.outcome.map(({ label, text, mood }) => {
       const answer = make("b", {}, text);
       answer.dataset["mood"] = mood;
-      return make("p", { className: "outcome" }, make("span", { className: "quiet" }, label), " ", answer);
+      const line = make("p", { className: "outcome" }, make("span", { className: "quiet" }, label), " ", answer);
+      line.dataset["label"] = label;
+      return line;
     });
     this.text.replaceChildren(
       ...outcome, make("p", { className: "quiet" }, "The faults ended here, and the run continued until everything worked again."),
       make("p", { className: "quiet" }, save, " and ", command, " repeats the same run, bit for bit: seed ", ending.seed, ", ",
         grouped(ending.events), " events, fingerprint ", make("code", { id: "fingerprint" }, ending.fingerprint)),
-      make("p", { className: "quiet" }, "To show it to somebody, send ", link, "."));
+      make("p", { className: "quiet" }, "To show it to somebody, send ", link, ".", linkCaveat()));
     if (!ending.same) this.text.append(make("p", {}, "This run differs from the one that you have seen: that is a bug in Faultline."));
     this.text.append(make("p", { id: "drawing", className: "quiet" }, "Drawing the run …"));
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// One copy of a log: a box for each record (or for 10, 100, .. if they come fast), at the same place in every copy.
+// One replica: a box for each record (or for 10, 100, .. if they come fast), at the same place in every replica.
 import { make, say } from "./dom.js";
 import type { Log, State } from "./scene.js";
 
@@ -34,7 +34,7 @@ export class LogStrip {
 
   get width(): number { return this.strip.clientWidth; }
 
-  // `leader` is the leader's copy, if there is a leader.
+  // `leader` is the leader's replica, if there is a leader.
   draw(log: Log, state: State, window: Window, leader: Log | undefined): void {
     const is_down = state !== "up" && state !== "paused";
     say(this.label, `${log.topic}-${log.partition} ${is_down ? this.kept(log, state) : this.role(log, leader)}`);
@@ -45,7 +45,7 @@ export class LogStrip {
     const cells = window.columns * window.rows;
     while (this.strip.children.length > cells) this.strip.lastElementChild!.remove();
     while (this.strip.children.length < cells) this.strip.append(make("i"));
-    // A copy that was left behind shows the end of what it has, then a gap.
+    // A replica that was left behind shows the end of what it has, then a gap.
     const shown = Math.floor(window.columns / 3) * window.scale;
     const is_behind = log.end > log.start && log.end <= window.first;
     const first = is_behind ? Math.max(log.start, Math.ceil(log.end / window.scale) * window.scale - shown) : window.first;
@@ -83,8 +83,8 @@ export class LogStrip {
   private role(log: Log, leader: Log | undefined): string {
     if (log.leads) return "leads";
     if (log.claims) return "was replaced as leader, and does not know it yet";
-    if (!log.inSync) return "not in sync";
-    if (leader === undefined) return "in sync; no leader";
+    if (!log.inSync) return "not in the ISR";
+    if (leader === undefined) return "in the ISR; no leader";
     return leader.end > log.end ? `follows, ${leader.end - log.end} behind` : "follows";
   }
 

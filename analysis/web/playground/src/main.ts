@@ -6,6 +6,7 @@ import { Controls } from "./controls.js";
 import { find, say } from "./dom.js";
 import { Groups } from "./groups/groups.js";
 import type { Template } from "./groups/setup.js";
+import { prepareLinks } from "./links.js";
 import { Question, Questions } from "./questions.js";
 import { unpacked } from "./scenario_link.js";
 import type { Opening } from "./scene.js";
@@ -42,7 +43,7 @@ class Page {
   async start(): Promise<void> {
     const { release } = this.wanted;
     if (release !== undefined) say(find("release"), `Faultline at commit ${release.commit.slice(0, 7)}`);
-    for (const link of document.querySelectorAll<HTMLElement>("[data-release]")) link.hidden = release === undefined;
+    prepareLinks(release !== undefined);
     const first: Place = release === undefined ? { view: "play" } : { view: "story", step: "order" };
     const place = placeOf(location.hash, this.steps) ?? first;
     addEventListener("hashchange", () => void this.show(placeOf(location.hash, this.steps) ?? first));

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Board: draws a moment of the story about groups: brokers, partitions, consumers and totals.
+// Board: draws a moment of the story about groups: brokers, partitions, consumers, timeline and totals.
 import { figure, find, make, resize, say, secondsText } from "../dom.js";
 import type { Broker, Scene } from "../scene.js";
 import { Group, isRunning, lagOf, skippedOf, spansOf } from "./group.js";
 import { Act, MemberCard } from "./member_card.js";
 import { PartitionRow } from "./partition_row.js";
 import { CONSUMERS } from "./setup.js";
+import { drawTimeline } from "./timeline.js";
 
 const sum = (numbers: number[]): number => numbers.reduce((total, each) => total + each, 0);
 
@@ -33,7 +34,8 @@ export class Board {
       this.rows = group.partitions.map((_, number) => new PartitionRow(number));
       find("group-partitions").replaceChildren(...this.rows.map((row) => row.element));
     }
-    group.partitions.forEach((partition, number) => this.rows[number]!.draw(partition, scene.now, since));
+    group.partitions.forEach((partition, number) => this.rows[number]!.draw(partition));
+    drawTimeline(group.partitions, scene.now, since);
     group.members.forEach((member, place) => this.cards[place]!.draw(member, group));
     find("group-add").hidden = group.members.every((member) => member.state !== "absent");
     say(find("group-status"), statusText(group));
@@ -56,8 +58,8 @@ export class Board {
     const totals = find("group-totals");
     const gaps = partitions.flatMap((partition) => spansOf(partition, now, since)).filter((span) => span.owner === "");
     figure(totals, "lag", sum(partitions.map(lagOf)));
-    figure(totals, "read twice", sum(partitions.map((partition) => partition.readTwice.length)));
-    figure(totals, "processed twice", sum(partitions.map((partition) => partition.processedTwice)));
+    figure(totals, "reprocessed", sum(partitions.map((partition) => partition.readTwice.length)));
+    figure(totals, "finished twice", sum(partitions.map((partition) => partition.processedTwice)));
     figure(totals, "skipped", partitions.flatMap(skippedOf).length);
     figure(totals, "interruptions", gaps.length);
     figure(totals, "without owner", secondsText(sum(gaps.map((gap) => gap.to - gap.from))));

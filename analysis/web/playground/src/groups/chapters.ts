@@ -5,7 +5,7 @@ import type { Setup } from "./setup.js";
 export interface Chapter { id: string; title: string; text: string; setup: Setup }
 
 export const PROTOCOL_TEXTS: Record<Setup["protocol"], string> = {
-  eager: "Eager: when the group changes, all consumers give up all their partitions, and wait for each other to rejoin.",
+  eager: "Eager: when the group changes, all consumers give up all their partitions, and wait for each other to rejoin. Then one of them, the group leader, assigns them.",
   cooperative: "Cooperative: all consumers rejoin, but keep reading. Only the partitions that move are given up, and assigned in a second round.",
   new: "New: a broker assigns the partitions, and no consumer rejoins. Each learns of its changes with its next heartbeat.",
 };

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The story about groups: plays a setup, passes on what the user does, and keeps the address up to date. It moves in whole
+// The story about groups: simulates a setup, passes on what the user does, and keeps the address up to date. It moves in whole
 // milliseconds, so that a link repeats the run exactly.
 import type { Cluster } from "../cluster.js";
 import { find, make, say, secondsText } from "../dom.js";
+import { linkCaveat } from "../links.js";
 import type { Request } from "../scene.js";
 import { Board } from "./board.js";
 import { CHAPTERS, PROTOCOL_TEXTS } from "./chapters.js";
@@ -147,7 +148,7 @@ export class Groups {
   private copyLink(): void {
     this.change();
     this.busy.then(() => navigator.clipboard.writeText(location.href))
-      .then(() => this.note("The link to this moment is copied."), () => this.note("The link to this moment is in the address bar."));
+      .then(() => "copied", () => "in the address bar").then((where) => this.note(`The link to this moment is ${where}.${linkCaveat()}`));
   }
 
   private note(text: string): void { say(find("group-note"), text); }

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// One partition as its group sees it: its keys, its records, its recent owners, and its offsets.
+// One partition as its group sees it: its keys, its records and its offsets.
 import { figure, make, resize, say } from "../dom.js";
-import { Fate, lagOf, Partition, skippedOf, spansOf } from "./group.js";
+import { Fate, lagOf, Partition, skippedOf } from "./group.js";
 
 const RECORD_PIXELS = 29;
 const NEWEST = 2;  // records that stay visible if the group is far behind
-const HISTORY_NS = 30e9;
 const GAP = -1;
 const FATES: Record<Fate, string> = { w: "waiting", h: "held", p: "processed", s: "skipped" };
 
@@ -32,18 +31,16 @@ export class PartitionRow {
   readonly element = make("article", { className: "partition" });
   private readonly keys = make("span", { className: "keys" });
   private readonly records = make("div", { className: "records", ariaHidden: "true" });
-  private readonly owners = make("div", { className: "owners" });
   private readonly figures = make("dl");
   private readonly twice = make("span", { className: "twice-list" });
   private readonly skipped = make("span", { className: "skipped-list" });
 
   constructor(number: number) {
-    const history = make("div", { className: "history", ariaHidden: "true" }, "owners, last 30 s", this.owners);
-    this.element.append(make("h3", {}, make("b", {}, `orders-${number}`), " ", this.keys), make("div", {}, this.records, history),
+    this.element.append(make("h3", {}, make("b", {}, `orders-${number}`), " ", this.keys), this.records,
       make("div", {}, this.figures, make("p", { className: "harm" }, this.twice, " ", this.skipped)));
   }
 
-  draw(partition: Partition, now: number, since: number): void {
+  draw(partition: Partition): void {
     const keys = [...new Set(partition.keys.replaceAll("?", ""))].sort();
     say(this.keys, keys.length === 0 ? "no key so far" : `keys ${keys.join(" ")}`);
     figure(this.figures, "owner", partition.owner || "none");
@@ -51,10 +48,9 @@ export class PartitionRow {
     figure(this.figures, "end", partition.keys.length);
     figure(this.figures, "lag", lagOf(partition));
     const skipped = skippedOf(partition);
-    say(this.twice, partition.readTwice.length === 0 ? "" : `read twice: ${rangesText(partition.readTwice)}`);
+    say(this.twice, partition.readTwice.length === 0 ? "" : `reprocessed: ${rangesText(partition.readTwice)}`);
     say(this.skipped, skipped.length === 0 ? "" : `skipped: ${rangesText(skipped)}`);
     this.drawRecords(partition);
-    this.drawOwners(partition, now, since);
   }
 
   private drawRecords(partition: Partition): void {
@@ -67,17 +63,6 @@ export class PartitionRow {
       if (cell.className !== kind) cell.className = kind;
       say(cell.firstElementChild!, offset === GAP ? "…" : partition.keys[offset] ?? "");
       say(cell.lastElementChild!, fate ? String(offset) : "");
-    });
-  }
-
-  private drawOwners(partition: Partition, now: number, since: number): void {
-    const begin = Math.max(0, now - HISTORY_NS);
-    const spans = spansOf(partition, now, since).filter((span) => span.to > begin);
-    resize(this.owners, spans.length, () => make("i")).forEach((bar, place) => {
-      const { from, to, owner } = spans[place]!;
-      bar.style.left = `${100 * Math.max(0, from - begin) / HISTORY_NS}%`;
-      bar.style.width = `${100 * (to - Math.max(from, begin)) / HISTORY_NS}%`;
-      say(bar, owner);
     });
   }
 }

@@ -106,7 +106,7 @@ export const STEPS: Step[] = [
       `But slower: in a busy café, “Got it” takes ${BUSY.disk_ms} ms, not ${BUSY.memory_ms}. `, setting("flush.messages=1"));
   } },
   { id: "three", makes: "three", choice: "Three books, pull one plug", pull: "Pull a plug", returns: "never", async play(it, pulled) {
-    it.say("Now there are three order books, and each order is copied to all of them.");
+    it.say("Now there are three order books, and each order is copied to all of them.", "Kafka calls them replicas.");
     await it.open("three");
     it.show(it.cafe.now);
     await it.wait(1500);
@@ -116,7 +116,7 @@ export const STEPS: Step[] = [
     await pulled(1);
     const failed = it.cafe.scene.now;
     const took_orders = !hasLeader(it.cafe.scene);
-    it.say(took_orders ? "The book that took the orders has no power." : "One of the copies has no power.");
+    it.say(took_orders ? "The book that took the orders has no power." : "One of the other books has no power.");
     for (let seconds = 0; ; ++seconds) {
       it.show(it.cafe.now, { speech: seconds > 0 ? `no power for ${seconds} s` : "no power" });
       if (hasLeader(it.cafe.scene)) break;
@@ -144,7 +144,7 @@ export const STEPS: Step[] = [
     it.show(await it.cafe.until(it.telling, hasLeader));
     await it.wait(600);
     it.show(it.cafe.now, { known: ORDERS });
-    it.say(`Every copy was only in memory. ${gone(it.picture.lost)} again.`, "Copies help if one machine fails. If all fail at once, only the disk helps.");
+    it.say(`Every book had them only in memory. ${gone(it.picture.lost)} again.`, "Replicas help if one machine fails. If all fail at once, only the disk helps.");
   } },
   { id: "end", async play(it) { it.say("These were real runs. Here is the same cluster, with all its controls."); } },
 ];
