@@ -82,7 +82,7 @@ test("a loss that broke no promise is not shown in green", () => withPage(cache,
   const told = await page.evaluate(`[...document.querySelectorAll("#outcome .line:not(.detail)")].map((line) => [line.innerText.split(/\\s/)[0], line.lastChild.className])`);
   assert.deepEqual(told, [["LOST", "warn"], ["STALLED", "warn"], ["REFUSED", "warn"], ["PROMISES", ""], ["RULES", ""]]);
   const checked = await page.evaluate(`[...document.querySelectorAll("#properties tr")].map((row) => [row.className, row.textContent])`);
-  for (const [mood, text] of checked) assert.equal(text.includes("permitted"), mood === "warn" && !text.includes("untested"), text);
+  for (const [mood, text] of checked) assert.equal(text.includes("permitted"), mood === "warn" && !text.includes("not tested"), text);
 }));
 
 test("every lane and chart is drawn", () => withPage(cache, {}, async (page) => {
@@ -105,10 +105,10 @@ test("it opens where it went wrong, with the event, its cause and what came of i
   const lost = await lostOffset(page);
   const text = await page.evaluate(selectedText);
   assert.ok(text.startsWith(`b1 orders-0: everything before ${lost + 1} is durable, according to the log`), text);
-  assert.match(text, /What led here[\s\S]*fsync: 0 B reach the platter[\s\S]*sync fails: input\/output error[\s\S]*What followed/);
+  assert.match(text, /What led here[\s\S]*fsync: 0 B reach the disk[\s\S]*sync fails: input\/output error[\s\S]*What followed/);
   assert.ok(text.split("What followed")[1].includes(`orders-0: everything before ${lost + 1} is committed`), text);
   const state = await page.evaluate("document.getElementById('state').innerText");
-  assert.ok(state.includes(`called durable ${lost + 1}; on the platter ${lost}`), state);
+  assert.ok(state.includes(`called durable ${lost + 1}; on disk ${lost}`), state);
 }));
 
 test("each step of the why leads to its event", () => withPage(gate, {}, async (page) => {

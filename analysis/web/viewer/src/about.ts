@@ -21,10 +21,10 @@ export interface Property {
   id: string; name: string; meaning: string; verdict: "held" | "violated" | "unknown"; checks: number; violations: number; permitted: number;
 }
 
-// What one client experienced, in a sentence, and when its longest silence began.
+// What one client experienced, in a sentence, and when its longest stall began.
 export interface ClientAccount { name: string; felt: string; silentFrom: number }
 
-// The few events that led to the most important finding, and what page cache and platter held at that time.
+// The few events that led to the most important finding, and what page cache and disk held at that time.
 export interface Why {
   steps: { event: number; time: number; who: string; what: string; decides: boolean; shows: boolean }[];
   diskTitle: string;
@@ -34,7 +34,7 @@ export interface Why {
   remarks: string[];
 }
 
-// What was lost, and whether a promise was broken: analysis/support/output/outcome_text.h. The mood is a class of the style sheet.
+// What was lost, and whether a guarantee was violated: analysis/support/output/outcome_text.h. The mood is a class of the style sheet.
 export interface OutcomeLine { label: string; text: string; mood: "" | "good" | "warn" | "bad" }
 
 export interface About {

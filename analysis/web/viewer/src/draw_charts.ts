@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The charts: for each log, where it ends, how far it was acked, and how far it really is on the platter.
+// The charts: for each log, where it ends, how far it was acked, and how far it really is on disk.
 import { lowerBound, StepLine } from "./columns.js";
 import { hatch, Painter } from "./draw_lanes.js";
 import { GUTTER, Layout, Row } from "./layout.js";
@@ -16,7 +16,7 @@ function curves({ palette }: Painter, log: Log): Curve[] {
       : { title: "acked", line: log.acked, color: palette.acked, dash: [1.5, 3], width: 2.6 },
     { title: "log end", line: log.end, color: palette.end, dash: [], width: 1.6 },
     { title: "called durable", line: log.flushed, color: palette.flushed, dash: [7, 4], width: 1.8 },
-    { title: "on the platter", line: log.platter, color: palette.platter, dash: [], width: 2.6 },
+    { title: "on disk", line: log.platter, color: palette.platter, dash: [], width: 2.6 },
   ];
 }
 
@@ -92,7 +92,7 @@ function fillBetween(context: CanvasRenderingContext2D, color: string, count: nu
   context.fill();
 }
 
-// Marks records that the log calls durable although they are not on the platter.
+// Marks records that the log calls durable although they are not on disk.
 function fillLies({ context, palette }: Painter, row: Row, y: (value: number) => number, platter: number[],
   flushed: number[]): void {
   let any = false;
@@ -126,7 +126,7 @@ function labelLies(context: CanvasRenderingContext2D, color: string, paper: stri
   }
   if (best < 0) return;
   context.font = "600 12px system-ui, sans-serif";
-  const text = "called durable, not on the platter";
+  const text = "called durable, not on disk";
   const width = context.measureText(text).width;
   // Right of the widest place if there is room, otherwise inside, at the bottom.
   let end = best;

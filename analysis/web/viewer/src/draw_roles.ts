@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// At the top of a replica's chart: when it led its partition, was in sync, or was behind.
+// At the top of a replica's chart: when it led its partition, and whether it was in the ISR.
 import type { Outage, PartitionState } from "./about.js";
 import type { Painter } from "./draw_lanes.js";
 import { GUTTER, Row } from "./layout.js";
 import type { Log, Run } from "./run.js";
 
-type Role = "leads" | "in sync" | "may lead" | "behind";
+type Role = "leads" | "in the ISR" | "in the ELR" | "not in the ISR";
 
 export function roleOf(node: number, state: PartitionState): Role {
   if (state.leader === node) return "leads";
-  if (state.inSync.includes(node)) return "in sync";
-  return state.eligible.includes(node) ? "may lead" : "behind";
+  if (state.inSync.includes(node)) return "in the ISR";
+  return state.eligible.includes(node) ? "in the ELR" : "not in the ISR";
 }
 
 // Returns what the controllers had decided about the partition at `time`, if it existed.
@@ -40,8 +40,8 @@ function without(spans: Span[], outage: Outage): Span[] {
     .filter(({ from, to }) => from < to);
 }
 
-// Draws a thick bar for a leader, a line for an in-sync replica, dots for one that may lead, and nothing for one that is
-// behind.
+// Draws a thick bar for a leader, a line for a member of the ISR, dots for an eligible leader replica (ELR), and nothing for
+// other replicas.
 export function drawRoles({ context, palette, layout, run }: Painter, log: Log, row: Row): void {
   context.font = "600 11px system-ui, sans-serif";
   context.textAlign = "left";
@@ -52,8 +52,8 @@ export function drawRoles({ context, palette, layout, run }: Painter, log: Log, 
     const top = row.top + 3;
     context.strokeStyle = palette.ink;
     context.lineWidth = role === "leads" ? 5 : 1.5;
-    context.setLineDash(role === "may lead" ? [2, 4] : []);
-    if (role !== "behind") {
+    context.setLineDash(role === "in the ELR" ? [2, 4] : []);
+    if (role !== "not in the ISR") {
       context.beginPath();
       context.moveTo(x + 1, top);
       context.lineTo(right - 1, top);
@@ -65,7 +65,7 @@ export function drawRoles({ context, palette, layout, run }: Painter, log: Log, 
     if (left + width + 12 > right) continue;
     context.fillStyle = palette.paper;
     context.fillRect(left + 3, top + 4, width + 6, 14);
-    context.fillStyle = role === "behind" ? palette.fault : palette.ink;
+    context.fillStyle = role === "not in the ISR" ? palette.fault : palette.ink;
     context.fillText(text, left + 6, top + 11);
   }
 }

@@ -25,7 +25,7 @@ const hatched = (color: keyof Palette): Sketch => (context, palette) => hatch(co
 
 const ENTRIES: [string, Sketch][] = [
   ["client", mark("client")], ["broker", mark("broker")], ["log", mark("log")], ["bytes arrive", mark("net")],
-  ["write to the page cache", mark("write")], ["fsync to the platter", mark("sync")],
+  ["write to the page cache", mark("write")], ["fsync to the disk", mark("sync")],
   ["failure", mark("fault")], ["start, end", mark("phase")],
   ["active fault", area("band")], ["process is down", hatched("down")], ["in the page cache only", area("cached")],
   ["called durable, but is not", hatched("lie")],

@@ -26,9 +26,9 @@ function button(text: Child, onClick: () => void, className = "link"): HTMLButto
 }
 
 // A mood, and words.
-const VERDICTS = { held: ["good", "✓ kept"], violated: ["bad", "✗ broken"], unknown: ["warn", "? untested"] } as const;
+const VERDICTS = { held: ["good", "✓ passed"], violated: ["bad", "✗ failed"], unknown: ["warn", "? not tested"] } as const;
 
-// A kept promise that did not cover every loss does not look like a success.
+// A guarantee that passed but did not cover every loss does not look like a success.
 function toldVerdict({ verdict, permitted }: Property): readonly [string, string] {
   return verdict === "held" && permitted > 0 ? ["warn", `◇ ${grouped(permitted)} permitted`] : VERDICTS[verdict];
 }
@@ -73,7 +73,7 @@ export class Panel {
   private fillAccount(): void {
     for (const client of this.run.about.account) {
       const item = button("", () => this.goTo(client.silentFrom), "row");
-      item.title = "Go to its longest silence";
+      item.title = "Go to its longest stall";
       item.append(element("strong", "", client.name), client.felt);
       this.byId("account").append(element("li", "", item));
     }
@@ -114,7 +114,7 @@ export class Panel {
       if (isViolation) told.add(finding.property);
     }
     if (findings.length === 0)
-      list.append(element("li", "quiet", about.lost > 0 ? "No promise was broken." : "Nothing was lost and no promise was broken."));
+      list.append(element("li", "quiet", about.lost > 0 ? "No guarantee was violated." : "Nothing was lost and no guarantee was violated."));
     const table = this.byId("properties");
     for (const property of about.properties) {
       const [mood, words] = toldVerdict(property);
@@ -157,7 +157,7 @@ export class Panel {
     }
     section.append(list);
     if (why.disk.length > 0) {
-      const table = element("table", "fields", element("tr", "", element("th", "", ""), element("th", "", "page cache"), element("th", "", "platter")));
+      const table = element("table", "fields", element("tr", "", element("th", "", ""), element("th", "", "page cache"), element("th", "", "disk")));
       for (const line of why.disk)
         table.append(element("tr", "", element("th", "", line.where), element("td", "", line.cache), element("td", "", line.platter)));
       section.append(element("h3", "", why.diskTitle), table);
@@ -253,9 +253,9 @@ export class Panel {
       const now = stateAt(run, partition, view.cursor);
       if (!now) continue;
       const leads = now.leader < 0 ? "no leader" : `${nameOf(now.leader)} leads in epoch ${now.epoch}`;
-      const others = now.eligible.length > 0 ? `; may also lead: ${now.eligible.map(nameOf).join(", ")}` : "";
+      const others = now.eligible.length > 0 ? `; eligible leader replicas (ELR): ${now.eligible.map(nameOf).join(", ")}` : "";
       state.append(element("tr", "", element("th", "", partition),
-        element("td", "", `${leads}; in sync: ${now.inSync.map(nameOf).join(", ") || "none"}${others}`)));
+        element("td", "", `${leads}; ISR: ${now.inSync.map(nameOf).join(", ") || "none"}${others}`)));
     }
     for (const log of run.logs) {
       const value = (at: number): string => (at < 0 ? "–" : grouped(at));
@@ -263,7 +263,7 @@ export class Panel {
         `ends at ${value(log.end.at(view.cursor))}; ` +
         (log.watermark.times.length > 0 ? `high watermark ${value(log.watermark.at(view.cursor))}; ` :
           `acked ${value(log.acked.at(view.cursor))}; `) + `called durable ` +
-        `${value(log.flushed.at(view.cursor))}; on the platter ${value(log.platter.at(view.cursor))}`)));
+        `${value(log.flushed.at(view.cursor))}; on disk ${value(log.platter.at(view.cursor))}`)));
     }
     this.fillTable();
   }
