@@ -41,7 +41,7 @@ const text = (selector) => `document.querySelector(${JSON.stringify(selector)}).
 for (const [width, dark] of [[1400, false], [400, true]])
   test(`the failure is told and can be stepped through at ${width} pixels${dark ? ", in the dark" : ""}`, async () => {
     const page = await browser.open(join(folder, "failure.html"), { width, height: 900, dark });
-    assert.match(await page.evaluate(text("h1")), /^'A' was acked at offset 0, but readers of n1 see '.*' there$/);
+    assert.match(await page.evaluate(text("h1")), /^'A' was acked at offset 0, but consumers of n1 see '.*' there$/);
     assert.equal(await page.evaluate(`document.querySelectorAll("svg text.broken").length`), 1);
     assert.ok(await page.evaluate(`document.documentElement.scrollWidth <= innerWidth`), "the page is wider than its window");
     const last = await page.evaluate(text("#step"));

@@ -27,7 +27,7 @@ _VOTE = """        self.write("vote", (epoch, candidate))
 """
 
 WRONG = (
-    Wrong(1, "acks before it is on the platter", _SAVE + _ACK, _ACK + _SAVE),
+    Wrong(1, "acks before it is on disk", _SAVE + _ACK, _ACK + _SAVE),
     Wrong(1, "writes and never syncs", _SAVE, '        self.write("entries", self.entries)\n'),
     Wrong(1, "begins with an empty log", 'disk.get("entries", [])', "[]"),
     Wrong(2, "acks before a majority has it", "self.readable < ends[(len(ends) - 1) // 2]", "self.readable < len(self.entries)"),
@@ -72,7 +72,7 @@ WRONG = (
         "2 * len(self.votes) > len(self.others) + 1",
         "2 * len(self.votes) >= len(self.others)",
     ),
-    Wrong(4, "commits an entry of an old epoch by counting copies", " and self.entries[end - 1][0] == self.epoch", ""),
+    Wrong(4, "commits an entry of an old epoch by counting replicas", " and self.entries[end - 1][0] == self.epoch", ""),
     Wrong(4, "votes for a log that lacks entries", " and content[0] >= self.age()", ""),
     Wrong(
         4,

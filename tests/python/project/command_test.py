@@ -42,7 +42,7 @@ def test_the_first_minute(tmp_path: Path) -> None:
     assert code == 64 and "python -m faultline.project new mylog" in text
     assert call(tmp_path, "new", "mylog")[0] == 0
     code, text = call(tmp_path, "test", "mylog")
-    assert code == 1 and "'A' was acked at offset 0, but readers of n1 see" in text
+    assert code == 1 and "'A' was acked at offset 0, but consumers of n1 see" in text
     page = (tmp_path / "mylog/failure.html").read_text(encoding="utf-8")
     assert "acked is kept" in page and "%" not in re.sub(r"<style>.*?</style>", "", page, flags=re.DOTALL)
     code, text = call(tmp_path, "new", "mylog")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: the judge notices each broken promise of a log. Method: for each promise, a short sequence of events that breaks it."""
+"""Goal: the judge notices each violated guarantee of a log. Method: for each, a short sequence of events that violates it."""
 
 from collections.abc import Callable
 
@@ -59,7 +59,7 @@ def two_leaders(one: Judge) -> None:
         (lost_after_ack, "acked is kept"),
         (acked_after_another_was_seen, "acked is kept"),
         (two_orders, "one order"),
-        (twice, "no doubles"),
+        (twice, "no duplicates"),
         (invented, "nothing invented"),
         (two_offsets, "one place"),
         (two_entries_at_one_offset, "one place"),
@@ -81,5 +81,5 @@ def test_a_good_story_is_left_alone() -> None:
     one.acked("r2", "A", 1)
     one.shown(2, ("A", "A", "B"))
     one.shown(1, ())  # it has restarted, and knows less
-    assert one.at_rest({1: ("A", "A"), 2: ("A", "A", "B")}) == "readers of n1 see 2 of 3 entries"
+    assert one.at_rest({1: ("A", "A"), 2: ("A", "A", "B")}) == "consumers of n1 see 2 of 3 entries"
     assert not one.at_rest({1: ("A", "A", "B"), 2: ("A", "A", "B")})

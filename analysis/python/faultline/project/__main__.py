@@ -40,7 +40,7 @@ def _arguments(words: Sequence[str]) -> argparse.Namespace:
     new = verbs.add_parser("new", help="start here: create a folder with the task and a first program")
     new.add_argument("folder", type=Path)
     test = verbs.add_parser(
-        "test", help="run your program while machines and links fail, and show the shortest run that breaks a promise"
+        "test", help="run your program while machines and links fail, and show the shortest run that violates a guarantee"
     )
     test.add_argument("folder", type=Path)
     test.add_argument(
@@ -148,7 +148,7 @@ class Test:
         return plan if plan.stage == stage.number else None
 
     def _tell(self, seed: int, plan: Plan, broken: Broken) -> None:
-        """Shows the shortest run that breaks the same promise. An endless program takes seconds per run, so the first failure is
+        """Shows the shortest run that violates the same guarantee. An endless program takes seconds per run, so the first failure is
         shown as it is."""
         small: Plan | None = plan
         print(f"  Run {seed} of {self._runs} fails.", flush=True)
@@ -170,10 +170,10 @@ class Test:
         for line in story.lines(tape):
             print(f"  {line}")
         if broken:
-            print(f"\n  BROKEN: {broken.promise}\n  {broken.text}")
+            print(f"\n  FAILED: {broken.promise}\n  {broken.text}")
             print("".join(f"  {line}\n" for line in broken.details.splitlines()), end="")
         else:
-            print("\n  All promises hold.")
+            print("\n  All guarantees hold.")
         self._picture.write_text(page.draw(plan, tape, broken), encoding="utf-8")
         print(f"\n  To see this run as a picture, open this file in your browser: {self._picture}")
         return broken

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The clients that append entries to the log. They ask one machine, and try the next if it is dead or refuses."""
+"""The clients that append entries to the log. They ask one machine, and try the next if it is dead or rejects it."""
 
 from typing import TYPE_CHECKING
 
@@ -20,7 +20,7 @@ class Clients:
         self._world, self._judge, self._machines, self._ask_again = world, judge, machines, ask_again
         self._open: dict[str, Ask] = {}
         self._tries: dict[str, int] = {}
-        self._at: dict[str, int] = {}  # the machine that was asked last, until it refuses
+        self._at: dict[str, int] = {}  # the machine that was asked last, until it rejects the entry
         self.favourite = 1
         self.acked: set[str] = set()
 

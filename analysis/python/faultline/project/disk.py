@@ -20,7 +20,7 @@ _NO_FILE = Version(None, 0)
 
 class Disk:
     def __init__(self) -> None:
-        # For each file: the version on the platter, then the versions that exist only in the page cache.
+        # For each file: the version on disk, then the versions that exist only in the page cache.
         self._files: dict[str, list[Version]] = {}
 
     def write(self, name: str, content: bytes, knows: int) -> None:

@@ -24,12 +24,12 @@ from faultline.project.tape import Tape
 from faultline.project.world import World
 
 _BUSY_SECONDS, _IDLE_SECONDS = 2.0, 20.0
-"""The limits of a run: processor time, of which a run normally needs a few hundredths of a second, and elapsed time, in case the
+"""The limits of a run: CPU time, of which a run normally needs a few hundredths of a second, and elapsed time, in case the
 program sleeps."""
 _RING = signal.SIGTERM if sys.platform == "win32" else signal.SIGALRM
 FILE = "log.py"
 ENDLESS = "your program ends"
-"""The promise that an endless loop breaks."""
+"""The guarantee that an endless loop violates."""
 
 
 class Unusable(Exception):
@@ -93,7 +93,7 @@ def shared(program: type[Node]) -> dict[str, str]:
 
 
 def play(program: type[Node], plan: Plan, tape: Tape | None = None) -> tuple[Broken | None, list[Accident]]:
-    """Plays one run. Returns the broken promise, if any, and the accidents of messages. Output of the program goes to the
+    """Simulates one run. Returns the violated guarantee, if any, and the accidents of messages. Output of the program goes to the
     tape."""
     random.seed(plan.seed)  # for programs that use `random`; the world has generators of its own
     world = World(program, plan, tape)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Checks the promises of a log, and raises Broken the moment one is broken. It sees only what clients send, what they are told
+"""Checks the guarantees of a log, and raises Broken as soon as one is violated. It sees only what clients send, what they are told
 and what they can read, not how the log works."""
 
 from collections import Counter
@@ -8,7 +8,7 @@ Log = tuple[str, ...]
 
 
 class Broken(BaseException):
-    """A broken promise. It does not derive from Exception, so that a student's `except Exception` cannot hide it."""
+    """A violated guarantee. It does not derive from Exception, so that a student's `except Exception` cannot hide it."""
 
     def __init__(self, promise: str, text: str, details: str = "") -> None:
         super().__init__(text)
@@ -20,7 +20,7 @@ class Judge:
         self._asked: Counter[str] = Counter()
         self._acked: dict[str, tuple[str, int]] = {}  # request -> its entry and offset
         self._promised: dict[int, str] = {}  # offset -> the request that was acked there
-        self._log: Log = ()  # the longest log that any reader has seen
+        self._log: Log = ()  # the longest log that any consumer has seen
         self._reader = 0  # the machine that showed it
         self._leaders: dict[int, int] = {}
 
@@ -43,14 +43,14 @@ class Judge:
         self._hold_to_acks(self._log, self._reader)
 
     def shown(self, machine: int, log: Log) -> None:
-        """Checks the log that readers of this machine see."""
+        """Checks the log that consumers of this machine see."""
         common = min(len(log), len(self._log))
         if log[:common] != self._log[:common]:
             offset = next(place for place in range(common) if log[place] != self._log[place])
             self._hold_to_acks(log, machine)
             raise Broken(
                 "one order",
-                f"readers of n{machine} see {log[offset]!r} at offset {offset}, where readers of n{self._reader} have seen "
+                f"consumers of n{machine} see {log[offset]!r} at offset {offset}, where consumers of n{self._reader} have seen "
                 f"{self._log[offset]!r}",
             )
         if len(log) > len(self._log):
@@ -68,10 +68,10 @@ class Judge:
         longest = max((*logs.values(), self._log), key=len)
         for machine, log in logs.items():
             if len(log) < len(longest):
-                return f"readers of n{machine} see {len(log)} of {len(longest)} entries"
+                return f"consumers of n{machine} see {len(log)} of {len(longest)} entries"
         return next(
             (
-                f"{entry!r} was acked at offset {offset}, but no reader can see it"
+                f"{entry!r} was acked at offset {offset}, but no consumer can see it"
                 for entry, offset in self._acked.values()
                 if offset >= len(longest)
             ),
@@ -83,17 +83,17 @@ class Judge:
             if offset < len(log) and log[offset] != entry:
                 raise Broken(
                     "acked is kept",
-                    f"{entry!r} was acked at offset {offset}, but readers of n{machine} see {log[offset]!r} there",
+                    f"{entry!r} was acked at offset {offset}, but consumers of n{machine} see {log[offset]!r} there",
                 )
 
     def _hold_to_requests(self, log: Log, machine: int) -> None:
         for entry, times in Counter(log).items():
             asked = self._asked[entry]
             if not asked:
-                raise Broken("nothing invented", f"readers of n{machine} see {entry!r}, which no client has sent")
+                raise Broken("nothing invented", f"consumers of n{machine} see {entry!r}, which no client has sent")
             if times > asked:
                 raise Broken(
-                    "no doubles", f"readers of n{machine} see {entry!r} {_times(times)}, but clients asked for it {_times(asked)}"
+                    "no duplicates", f"consumers of n{machine} see {entry!r} {_times(times)}, but clients asked for it {_times(asked)}"
                 )
 
 

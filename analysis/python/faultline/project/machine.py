@@ -119,7 +119,7 @@ class Machine:
             self._look(what)
 
     def _look(self, what: str) -> None:
-        """Checks what readers see after the step."""
+        """Checks what consumers see after the step."""
         assert self.node
         try:
             shown = self.node.committed()

@@ -40,7 +40,7 @@ class Node:
         self._computer.write(name, value)
 
     def sync(self) -> None:
-        """Returns when everything written so far is on the platter, where it survives a power loss."""
+        """Returns when everything written so far is on disk, where it survives a power loss."""
         self._computer.sync()
 
     def timer(self, name: str, after: int, up_to: int | None = None) -> None:
@@ -70,8 +70,8 @@ class Node:
         raise NotImplementedError("a timer has expired, but your class has no method `wake`")
 
     def committed(self) -> list[str]:
-        """Returns the entries that readers may see, from offset 0 on. Readers look after each step."""
-        raise NotImplementedError("readers want to see the log, but your class has no method `committed`")
+        """Returns the entries that consumers may see, from offset 0 on. Consumers look after each step."""
+        raise NotImplementedError("consumers want to see the log, but your class has no method `committed`")
 
     def leads(self) -> int | None:
         """From stage 3 on: returns the epoch in which this machine is the leader, or None if it is not."""

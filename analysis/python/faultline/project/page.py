@@ -26,9 +26,9 @@ def draw(plan: Plan, tape: Tape, broken: Broken | None) -> str:
         for step in tape.steps
     ]
     parts = {
-        "HEADLINE": broken.text if broken else "All promises hold",
+        "HEADLINE": broken.text if broken else "All guarantees hold",
         "VERDICT": "broken" if broken else "held",
-        "PROMISE": broken.promise if broken else "held",
+        "PROMISE": f"failed: {broken.promise}" if broken else "passed",
         "ABOUT": f"stage {stage.number}: {stage.title} · seed {plan.seed}",
         "DETAILS": broken.details if broken else "",
     }
@@ -68,7 +68,7 @@ class _Picture:
         if self._broken:
             place = self._places[self._end]
             yield f'<line class="broken" x1="{place}" x2="{place}" y1="14" y2="{self._height - 20}"/>'
-            yield f'<text class="broken" x="{place}" y="11" text-anchor="end">the promise breaks here</text>'
+            yield f'<text class="broken" x="{place}" y="11" text-anchor="end">the guarantee is violated here</text>'
         yield "</svg>"
 
     @staticmethod
@@ -76,7 +76,7 @@ class _Picture:
         return _TOP + _LANE * machine + 10
 
     def _lane(self, machine: int) -> Iterator[str]:
-        """Draws the lane of one machine, whose style shows whether it is up, leading, cut off or down. Below it is what readers
+        """Draws the lane of one machine, whose style shows whether it is up, leading, cut off or down. Below it is what consumers
         see, whenever that changes."""
         height, last = self._height_of(machine), self._places.get(self._end, _LEFT)
         yield f'<text class="name" x="8" y="{height + 4}">{story.name(machine)}</text>'

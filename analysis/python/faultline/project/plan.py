@@ -11,7 +11,7 @@ Step = Literal["", "append", "receive"]
 Fate = Literal["lost", "late", "twice"]
 
 LEADER = 0
-"""Stands for the current leader if it is the node of a fault, and for the clients if it is an end of a link."""
+"""Represents the current leader if it is the node of a fault, and for the clients if it is an end of a link."""
 
 
 @dataclass(frozen=True)

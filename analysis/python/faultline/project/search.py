@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Shrinks a failing run to the smallest one that still breaks the same promise."""
+"""Shrinks a failing run to the smallest one that still violates the same guarantee."""
 
 import dataclasses
 import time

@@ -160,13 +160,13 @@ def _weather(chance: random.Random) -> Weather:
 STAGES = (
     Stage(1, "One machine that survives power loss", "Acked entries survive every crash.", _one_machine),
     Stage(
-        2, "Copies", "Machine 1 leads, and the others copy its log. An ack means that a majority has the entry on disk.", _copies
+        2, "Replicas", "Machine 1 leads, and the others copy its log. An ack means that a majority has the entry on disk.", _copies
     ),
     Stage(3, "Elections", "Whichever machine dies, there is soon a leader again, and never two in one epoch.", _elections),
     Stage(
         4,
         "Logs that differ",
-        "Leaders die in the middle of their work, but what readers have seen never changes.",
+        "Leaders die in the middle of their work, but what consumers have seen never changes.",
         _differing_logs,
     ),
     Stage(

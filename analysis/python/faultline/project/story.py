@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Describes a run in words: the steps that a reader needs to understand how it ended."""
+"""Describes a run in words: the steps that a student needs to understand how it ended."""
 
 from collections.abc import Iterator
 
@@ -70,7 +70,7 @@ def _step_lines(step: Step) -> Iterator[str]:
     if step.calls and step.what == "append":
         yield f"{'':19}{_short(', '.join(_short(call, 40) for call in step.calls))}"
     if step.log and step.machine != CLIENTS:
-        yield f"{'':19}readers see {_short(' '.join(step.log))}"
+        yield f"{'':19}consumers see {_short(' '.join(step.log))}"
     for line in "".join(step.printed).splitlines():
         yield f"{'':19}printed: {line}"
 

@@ -4,7 +4,7 @@
 from dataclasses import dataclass, field
 
 CLIENTS = 0
-"""Stands for the clients where a machine's number is expected."""
+"""Represents the clients where a machine's number is expected."""
 
 
 @dataclass
@@ -34,7 +34,7 @@ class Step:
     fields: dict[str, str] = field(default_factory=dict)
     """The program's variables after the step."""
     log: list[str] = field(default_factory=list)
-    """What readers see after the step."""
+    """What consumers see after the step."""
     leads: int | None = None
 
 

@@ -40,7 +40,7 @@ class World:
         self._settling_ms = 1_500 if plan.stage == 3 else 1
 
     def play(self) -> Broken | None:
-        """Runs the plan. Returns the broken promise, or None."""
+        """Runs the plan. Returns the violated guarantee, or None."""
         try:
             for machine in self.machines.values():
                 machine.start()
@@ -88,7 +88,7 @@ class World:
             self.tape.flights.append(Flight(sender, to, text, self.now, [self.now + after for after in takes], fate or ""))
 
     def copies(self, request: str) -> list[int]:
-        """The machines that may have this entry on their platters."""
+        """The machines that may have this entry on their disks."""
         bit = self._bits.get(request, 0)
         return (
             [number for number, machine in self.machines.items() if machine.disk.platter_knows() & bit]
