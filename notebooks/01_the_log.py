@@ -94,7 +94,7 @@ draw_logs(consumer)
 # 1. Four orders are written.
 # 2. A consumer reads all four.
 # 3. Three more orders are written.
-# 4. A guest sends an order that is far too long. The broker refuses it.
+# 4. A guest sends an order that is far too long. The broker rejects it.
 # 5. The broker deletes all records before offset 5, because they are old.
 # 6. Two more orders are written.
 #

@@ -1,5 +1,5 @@
 # %% [markdown]
-# # Lesson 2: What an ack promises
+# # Lesson 2: What an ack guarantees
 #
 # *Twenty minutes. You have done [lesson 1](01_the_log.ipynb): a log, offsets, a producer, a broker.*
 
@@ -57,12 +57,12 @@ lesson.predicted(my_guess, lost, "acknowledged orders")
 draw(run, "ends")
 
 # %% [markdown]
-# The blue line is the end of the log, as the broker sees it. The green line shows what is really on the disk. The
-# **platter** is the part of the disk where data survives without power.
+# The yellow line is the end of the log, as the broker sees it. The blue line shows what is really on the disk, where
+# data survives without power. The red box marks the orders that were acknowledged and then lost.
 #
 # When a program writes to a file, the operating system first keeps the data in memory, in its **page cache**, and
 # writes it to the disk later. That is fast, and it is how Kafka works by default. But when the power fails, everything
-# in memory is lost. At the end, the blue line rises again: the producer sends the orders for which it has no ack yet.
+# in memory is lost. At the end, the yellow line rises again: the producer sends the orders that have no ack yet.
 #
 # A program can ask for more. **fsync** means "write this file to the disk now, and tell me when it is there". Kafka's
 # setting `flush.messages` says after how many records the broker calls fsync.
@@ -111,7 +111,7 @@ draw(fl.run(day, set={"faults": {}}), "ends")
 #
 # <details><summary>A hint</summary>
 #
-# The distance between the blue and the green line is what a power failure destroys. Where do the lines nearly touch?
+# The distance between the yellow and the blue line is what a power failure destroys. Where do the lines nearly touch?
 # </details>
 
 # %%
@@ -148,7 +148,7 @@ lesson.check("settings", answer)
 # %% [markdown]
 # ## What you know now
 #
-# - An ack promises what the settings say, and no more. With one broker and no fsync, it only means: "I have it in
+# - An ack guarantees what the settings say, and no more. With one broker and no fsync, it only means: "I have it in
 #   memory."
 # - When a process dies, the data that it has written survives. When a computer loses power, data in the page cache is
 #   lost.
@@ -157,5 +157,5 @@ lesson.check("settings", answer)
 # With several brokers there is another way to be safe, which is the topic of [lesson 7](07_replicas.ipynb). But first
 # comes [lesson 3](03_retries.ipynb): what does a producer do when it gets no answer at all?
 #
-# **Primary source.** Linux states what fsync promises in its manual page,
+# **Primary source.** Linux states what fsync guarantees in its manual page,
 # [fsync(2)](https://man7.org/linux/man-pages/man2/fsync.2.html).

@@ -55,7 +55,7 @@ lesson.predicted(my_guess, len(lines_in(run)), "records")
 # %% [markdown]
 # ## The picture
 #
-# Copies of one order have the same colour.
+# An order that is in the log more than once is **duplicated**. Its records have the same colour.
 
 # %%
 draw_logs(lines_in(run), partitions=1)
@@ -63,10 +63,10 @@ draw_logs(lines_in(run), partitions=1)
 # %% [markdown]
 # Orders 2 and 3 were written, but their acks were delayed. So the producer sent both orders again.
 #
-# Look at the sequence, too. Order 2 was sent before order 3, but now there is a copy of order 2 **after** order 3. If
+# Look at the sequence, too. Order 2 was sent before order 3, but now there is a duplicate of order 2 **after** order 3. If
 # both orders are for the same table and only the latest one counts, the waiter brings the wrong one.
 #
-# ## Exercise 1: count the copies
+# ## Exercise 1: count the records
 #
 # It is another day, with another order. The producer sends it four times until it gets an ack:
 #
@@ -75,7 +75,7 @@ draw_logs(lines_in(run), partitions=1)
 # 3. The order reaches the broker. The ack is lost.
 # 4. The order reaches the broker. The ack reaches the producer.
 #
-# How many copies of this order are in the log?
+# How many times is this order in the log?
 #
 # <details><summary>A hint</summary>
 #
@@ -96,15 +96,15 @@ lesson.check("copies", answer)
 # |---|---|---|
 # | `retries` | how often the producer may send an order again | very often |
 # | `acks` | how many brokers must have the order before the producer gets its ack: `"all"` or `"1"`. With `"0"` it does not wait for an ack | `"all"` |
-# | `enable.idempotence` | whether the producer numbers its records, so that the broker can recognise copies | `False` |
+# | `enable.idempotence` | whether the producer numbers its records, so that the broker can recognise duplicates | `False` |
 # | `max.in.flight.requests.per.connection` | how many requests the producer may send before it gets an answer | 5 |
 #
 # You may change one or more of them. We test your settings on thirty days.
 #
 # <details><summary>A hint</summary>
 #
-# Without retries there are no copies, but what happens to an order that is lost on its way? The producer has to send it
-# again. So somebody else must detect the copy.
+# Without retries there are no duplicates, but what happens to an order that is lost on its way? The producer has to send it
+# again. So the broker must detect the duplicate.
 # </details>
 
 # %%
@@ -121,7 +121,7 @@ lesson.check("once", answer)
 #
 # - `"write"`: this record is new, and it is the next one
 # - `"known"`: this record is already in the log, so just send the ack again
-# - `"refuse"`: a record before this one is missing
+# - `"refuse"`: a record before this one is missing, so reject this one
 #
 # We compare your function with a running broker.
 #
@@ -142,8 +142,8 @@ lesson.check("decide", decide)
 # ## What you know now
 #
 # - If the sender gets no answer, it cannot know whether the work was done.
-# - Without sequence numbers, retries create copies and break the order. Without retries, orders get lost.
-# - With sequence numbers, the broker recognises copies. An operation that can be repeated without harm is called
+# - Without sequence numbers, retries create duplicates and break the order. Without retries, orders get lost.
+# - With sequence numbers, the broker recognises duplicates. An operation that can be repeated without harm is called
 #   **idempotent**.
 #
 # In [lesson 4](04_clocks.ipynb), two clocks disagree about what came first.

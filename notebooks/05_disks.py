@@ -39,7 +39,7 @@ lesson.predicted(my_guess, is_on_disk(run))
 draw(run, "ends")
 
 # %% [markdown]
-# The orange line shows what the broker believes to be on the disk. The green line shows what is really there. After
+# The grey line shows what the broker believes to be on the disk. The blue line shows what is really there. After
 # second 2 the lines separate, and nobody notices.
 #
 # This is how Linux works: when it cannot write a page, it reports the error **once**, and then treats the page as if it

@@ -114,7 +114,7 @@ lesson.check("may_go", may_go)
 # %% [markdown]
 # ## Exercise 3: how large is large enough?
 #
-# Kafka copies each log to several brokers. In 2018 it turned out that one of its rules for this was wrong: in rare
+# Kafka keeps replicas of each log on several brokers. In 2018 it turned out that one of its rules for this was wrong: in rare
 # cases, a record that seemed safe could be lost. The program `faultline` has a model of that old rule. You choose the
 # size of the model:
 #

@@ -13,9 +13,10 @@ from lessons.show import by_hand, draw
 # ## The story
 #
 # One broker is not enough for the café any more, because nobody can order when it is down. Now there are three: `b1`,
-# `b2` and `b3`. Each of them has a copy of the log, called a **replica**.
+# `b2` and `b3`. Each of them has a copy of the log, called a **replica**. The number of replicas, here three, is
+# the **replication factor**.
 #
-# If each broker accepted orders for its own copy, the copies would soon differ. So one broker is the **leader**.
+# If each broker accepted orders for its own replica, the replicas would soon differ. So one broker is the **leader**.
 # Producers send their orders to the leader. The other two, the **followers**, copy the log from it, record by record.
 # When the leader dies, one of the followers takes over.
 #
@@ -24,11 +25,11 @@ from lessons.show import by_hand, draw
 # - `acks=1`: as soon as the leader itself has the order
 # - `acks=all`: when all replicas that are in sync have it, too
 #
-# A replica is **in sync** while it keeps up with the leader. The leader has a list of these replicas. A replica that is
-# cut off, dead or too slow is removed from the list after a while, and added again when it has copied what it missed.
-# So a broken broker does not stop the others for ever. But the list can become short, until only the leader is left on
-# it. `min.insync.replicas` is the minimum length of the list, including the leader. If the list is shorter, the leader
-# refuses orders with `acks=all`.
+# A replica is **in sync** while it keeps up with the leader. Kafka calls the set of in-sync replicas the **ISR**. A replica
+# that is cut off, dead or too slow is removed from the ISR after a while, and added again when it has caught up. So a
+# broken broker does not stop the others for ever. But the ISR can shrink until only the leader is left.
+# `min.insync.replicas` is the minimum size of the ISR, including the leader. If the ISR is smaller, the leader rejects
+# orders with `acks=all`.
 #
 # ## Your prediction
 #
@@ -54,10 +55,10 @@ lesson.predicted(my_guess, run.account["p1"]["lost"], "acknowledged orders")
 draw(run, "replicas")
 
 # %% [markdown]
-# In the first shaded band `b1` is cut off, and in the second it is dead. While it is cut off, it still writes orders
-# and sends acks: that is the short line that rises alone. The others do not get these orders. After a few seconds
-# without a message from `b1`, one of them takes over. When `b1` comes back, it finds that its log differs from that of
-# the new leader, and deletes the records that only it had.
+# Where the dark bar at the top begins, `b1` is cut off. In the grey band it is dead. In between, it still writes orders and
+# sends acks: that is the short line that rises alone, in the red box. The others do not get these orders. After a few
+# seconds without a message from `b1`, one of them takes over, and the orders in the red box are lost. When `b1` comes
+# back, it finds that its log differs from that of the new leader, and deletes the records that only it had.
 #
 # ## Hands on
 #
@@ -76,7 +77,7 @@ by_hand(three_brokers(acks="all"), at_s=6)
 # | setting | meaning |
 # |---|---|
 # | `acks` | `"all"`, `"1"` or `"0"` |
-# | `min.insync.replicas` | with `acks=all`: the number of replicas that must be in sync, so that the leader accepts new orders |
+# | `min.insync.replicas` | with `acks=all`: the smallest ISR with which the leader accepts new orders |
 #
 # <details><summary>A hint</summary>
 #
@@ -93,7 +94,7 @@ lesson.check("settings", answer)
 # A consumer reads from the leader. Suppose that it reads a record that only the leader has, and then the leader dies.
 # Now the consumer has seen an order that no longer exists.
 #
-# So the leader shows only a part of its log. It knows how long each copy is. Your function gets these lengths,
+# So the leader shows only a part of its log. It knows how long each replica is. Your function gets these lengths,
 # beginning with the leader's: `[5, 3, 4]` means that the leader has 5 records, and the followers have 3 and 4. Return
 # how many records consumers may read.
 #
@@ -123,7 +124,7 @@ lesson.check("may_read", may_read)
 # How many records may it keep, counted from the beginning? It deletes the rest, and then copies the missing records
 # from the leader.
 #
-# If it keeps too many, the copies differ. If it keeps too few, and the leader dies before everything is copied again,
+# If it keeps too many, the replicas differ. If it keeps too few, and the leader dies before everything is copied again,
 # records are lost.
 #
 # <details><summary>A hint</summary>
@@ -142,8 +143,8 @@ lesson.check("keep", keep)
 # %% [markdown]
 # ## What you know now
 #
-# - With `acks=all`, an ack means that all in-sync replicas have the record, and `min.insync.replicas` says how many
-#   they must be.
+# - With `acks=all`, an ack means that the whole ISR has the record, and `min.insync.replicas` says how large the ISR
+#   must be.
 # - Consumers read only up to the **high watermark**. Every replica that may become the leader has all records up to
 #   there.
 # - A broker that comes back keeps the beginning that its log shares with the leader's, and copies the rest.

@@ -20,17 +20,17 @@ from lessons.votes import BEGINNING, steps
 # - Each attempt to find a leader has a number, the **epoch**.
 # - A broker that wants to lead becomes a candidate, votes for itself, and asks the others for their votes.
 # - No broker votes twice in one epoch.
-# - A voter refuses a candidate whose log is older than its own.
+# - A voter rejects a candidate whose log is older than its own.
 # - A candidate with enough votes is the leader of this epoch.
 #
 # These are the election rules of **Raft**, which calls an epoch a *term*. Kafka's brokers use a variant, KRaft, to elect
 # their active **controller**. The controller then decides which broker leads which partition. Each partition counts its
 # own leaders, with its *leader epoch*.
 #
-# Why refuse an older log? The controller writes its decisions to a log, and the other voters copy it. With three voters,
+# Why reject an older log? The controller writes its decisions to a log, and the other voters copy it. With three voters,
 # a decision is final once two have it. Suppose that `b1` and `b2` have a decision, `b3` has missed it, and `b1` dies.
 # Followers make their logs equal to the leader's, so if `b3` won, `b2` would have to delete a final decision. But `b3`
-# needs the vote of `b2`, and `b2` refuses. Only `b2` can win, and the decision survives.
+# needs the vote of `b2`, and `b2` rejects it. Only `b2` can win, and the decision survives.
 #
 # A log is older if its last record has a lower epoch, or if that epoch is the same and the log is shorter.
 #
@@ -54,7 +54,7 @@ lesson.predicted(my_guess, round(run.account["p1"]["longest_silence_ms"] / 1000)
 # It takes longer than 9 seconds. On this day `b1` led the partition **and** was the controller. So three things happen,
 # one after the other:
 #
-# 1. The others notice that the controller is missing, and elect a new one. That takes two to three seconds.
+# 1. The others notice that the controller is missing, and elect a new one. That takes about two seconds.
 # 2. The new controller does not know when `b1` sent its last heartbeat. So it waits for the full 9 seconds.
 # 3. It considers `b1` dead, and another broker becomes the leader. The producer finds the new leader within a second.
 #
@@ -71,8 +71,8 @@ print(round(other_day.account["p1"]["longest_silence_ms"] / 1000), "seconds")
 draw(run, "replicas")
 
 # %% [markdown]
-# In the shaded band `b1` is dead. Where the lines are flat, no orders are written. Then another broker leads, and all
-# the waiting orders arrive at once.
+# In the grey band `b1` is dead. Where the lines are flat, no orders are written: this is a **stall**. Then another broker
+# leads, and all the waiting orders arrive at once.
 #
 # ## Exercise 1: how many votes are enough?
 #
@@ -148,7 +148,7 @@ lesson.check("timeout", answer)
 #
 # - A candidate needs more than half of the votes. Two candidates cannot both have that, because any two majorities
 #   share a voter.
-# - In Raft, a voter refuses a candidate with an older log. Every majority includes a voter that has a given final
+# - In Raft, a voter rejects a candidate with an older log. Every majority includes a voter that has a given final
 #   decision, so the winner has it, too.
 # - A vote must be on the disk before it is sent.
 # - Nobody can tell a dead computer from a slow one. A timeout is a guess, and you choose which mistake you prefer:

@@ -15,9 +15,13 @@ from lessons.lesson_09 import lesson
 # One cook cannot keep up with all the orders, so there are five. They form a **consumer group**: each partition belongs
 # to exactly one of them, and together they read everything. So two cooks never work on the same order.
 #
-# Each cook sends a heartbeat, which is a sign of life, to the broker every three seconds. If the broker gets none from
-# a cook for six seconds, it gives this cook's partitions to the others. They learn about it in the answer to their own
-# next heartbeat.
+# Every three seconds, each cook sends a heartbeat, which is a sign of life, to a broker: the **group coordinator**. If the
+# coordinator gets none from a cook for six seconds, it removes this cook from the group and starts a **rebalance**. The
+# others learn about it in the answer to their own next heartbeat, and join the group again.
+#
+# Then one of the cooks, the **group leader**, assigns the partitions, and the coordinator passes the result on to the
+# others. This is Kafka's *classic* protocol, which our cooks use. In the newer one (`group.protocol=consumer`), the
+# coordinator assigns the partitions itself.
 #
 # ## Your prediction
 #
@@ -32,7 +36,8 @@ lesson.predicted(my_guess, round(unread_s(run), 1), "seconds")
 
 # %% [markdown]
 # The six seconds begin with the last heartbeat, which came up to three seconds before the death. Then it takes up to
-# three more seconds until the others know. So it can be anything between three and nine seconds.
+# three more seconds until the others know. So it can be anything between three and nine seconds. Our cooks
+# send their heartbeats almost in step, so the others know at once.
 #
 # ## The picture
 #
@@ -45,7 +50,7 @@ draw_shares(run)
 # %% [markdown]
 # The orders in the white gap are not lost. They wait in the log.
 #
-# Some other rows change their colour, too, although their cook is fine: the broker assigns all partitions again.
+# Some other rows change their colour, too, although their cook is fine: the group leader assigns all partitions again.
 #
 # ## Exercise 1: fair shares
 #
@@ -95,7 +100,7 @@ lesson.check("fate", answer)
 # ## Exercise 3: exactly once
 #
 # Now the cooks cook first, and commit only after every third order, because that is faster. After an accident, up to
-# three orders are read again.
+# three orders are **reprocessed**: the next cook reads them again.
 #
 # But the finished dishes are on the counter, and each dish is labelled with the offset of its order. Before cooking, a
 # cook can look at the last dish. Write the function that decides whether to cook:
@@ -127,7 +132,8 @@ lesson.check("should_cook", should_cook)
 #   nothing to do.
 # - If you commit first, an accident may lose work. If you do the work first, it may be done twice.
 # - Work can be done exactly once if its result records how far the work has come.
-# - If some consumers have nothing to do, a queue may be the better choice: see [lesson 13](13_queues.ipynb).
+# - If some consumers have nothing to do, a share group, Kafka's queue, may be the better choice: see
+#   [lesson 13](13_queues.ipynb).
 #
 # In [lesson 10](10_layouts.ipynb), you decide where the replicas are.
 #

@@ -13,7 +13,7 @@ from lessons.lesson_10 import lesson
 # The café has become a chain with six brokers. They are in three cabinets, called **racks**, with two brokers in each.
 # Each rack has a single plug. If a rack loses power, both of its brokers are down.
 #
-# The topic `orders` has six partitions, and each of them has three replicas. A **layout** says which brokers have the
+# The topic `orders` has six partitions, and a replication factor of three. A **layout** says which brokers have the
 # replicas of each partition:
 
 # %%
@@ -119,7 +119,7 @@ lesson.check("three_fires", answer)
 # %% [markdown]
 # ## What you know now
 #
-# - Copies only help if they do not fail together. So the replicas of a partition belong in different racks.
+# - Replicas only help if they do not fail together. So those of a partition belong in different racks.
 # - Moving data is expensive. A good plan moves only what it must.
 # - With few groups of brokers, a loss is less likely, but larger when it happens.
 #

@@ -1,7 +1,7 @@
 # %% [markdown]
 # # Lesson 12: After an outage
 #
-# *Twenty minutes. You have done [lesson 7](07_replicas.ipynb): replicas, and what an ack promises.*
+# *Twenty minutes. You have done [lesson 7](07_replicas.ipynb): replicas, and what an ack guarantees.*
 
 # %%
 from lessons.lesson_12 import facts, lesson, lost_in, morning, power_fails_with_kafka

@@ -1,5 +1,5 @@
 # %% [markdown]
-# # Lesson 13: Queues
+# # Lesson 13: Share groups, Kafka's queues
 #
 # *Twenty minutes. You have done lesson [9](09_groups.ipynb): consumer groups.*
 
@@ -32,20 +32,20 @@ lesson.predicted(my_guess, group.waiting(), "orders")
 # ## Take the next one
 #
 # A **queue** works like the counter of a bakery: whoever has time takes the next order. The broker remembers which cook
-# has which order. It does not give the order to anybody else, unless the cook is silent for too long. When the dish is
+# has which order. It does not give the order to anybody else, unless the cook takes too long. When the dish is
 # ready, the cook **accepts** the order, and it is done.
 #
-# Kafka calls such a group of workers a **share group**. Topic and partitions stay as they are. Only the way in which the
-# cooks ask for orders is different.
+# Kafka's queue is called a **share group**, and each cook in it is a **share consumer**. Topic and partitions stay as they
+# are. Only the way in which the cooks ask for orders is different.
 
 # %%
 queue = evening("queue", per_second=35, cooks=5)
-draw_waiting({"group": group, "queue": queue})
+draw_waiting({"consumer group": group, "share group": queue})
 
 # %% [markdown]
 # ## Exercise 1: how many cooks?
 #
-# Five cooks are more than the queue needs. What is the smallest number of cooks with which no order waits for more than
+# Five cooks are more than the share group needs. What is the smallest number of cooks with which no order waits for more than
 # two seconds?
 #
 # <details><summary>A hint</summary>
@@ -84,9 +84,9 @@ answer = ...  # milliseconds
 lesson.check("lock", answer)
 
 # %% [markdown]
-# ## Exercise 3: when is a queue the better choice?
+# ## Exercise 3: when is a share group the better choice?
 #
-# Here are three kitchens. Choose `"group"` or `"queue"` for each:
+# Here are three kitchens. For each, choose `"group"` for a consumer group, or `"queue"` for a share group:
 #
 # - `"ten cooks"`: two printers, 35 orders per second, and ten cooks. No order may wait for more than two seconds.
 # - `"one printer"`: 15 orders per second, and two cooks. No order may wait for more than two seconds.
@@ -110,15 +110,16 @@ lesson.check("better", answer)
 # %% [markdown]
 # ## What you know now
 #
-# - In a group, a partition has one reader, and its records are processed in order. In a queue, all workers share all
-#   partitions, and records overtake each other.
-# - A queue is the better choice if each record is a job of its own, above all if some jobs take long. A group is better if
-#   the order matters.
-# - A queue only helps if there are more workers than partitions. Otherwise, Kafka gives each partition to one of them.
-# - A queue promises "at least once", like a group that commits after the work: a worker that is too slow does not know that
-#   somebody else has its record.
+# - In a consumer group, a partition has one consumer, and its records are processed in order. In a share group, several
+#   share consumers can read one partition, and records overtake each other.
+# - A share group is the better choice if each record is a job of its own, above all if some jobs take long. A consumer
+#   group is better if the order matters.
+# - A share group only helps if there are more share consumers than partitions. Otherwise, Kafka gives each partition to
+#   one of them.
+# - A share group guarantees "at least once", like a consumer group that commits after the work: a share consumer that is
+#   too slow does not know that another one has its record.
 #
-# The scenario `work-queue.json` shows a queue whose workers and brokers die.
+# The scenario `work-queue.json` shows a share group whose share consumers and brokers die.
 #
 # **Primary source.** The design of share groups is
 # [KIP-932: Queues for Kafka](https://cwiki.apache.org/confluence/display/KAFKA/KIP-932%3A+Queues+for+Kafka).

@@ -1,5 +1,5 @@
 # %% [markdown]
-# # Kill a broker, and see which records are gone
+# # Kill a broker, and see which records are lost
 #
 # *Five minutes. You need no Kafka, and nothing but this notebook: it runs on your computer and in Colab.*
 #
@@ -26,8 +26,8 @@ except ModuleNotFoundError:
 # %% [markdown]
 # ## A bad day
 #
-# Kafka keeps records on computers called **brokers**. Here are three of them, and each has a copy of all orders. The
-# broker `b1` leads: it takes the orders, and the other two copy them from it.
+# Kafka keeps records on computers called **brokers**. Here are three of them, and each has all orders, in its
+# **replica** of the log. The broker `b1` leads: it takes the orders, and the other two copy them from it.
 #
 # At second 6 somebody pulls the network cable between `b1` and the other two. At second 7, `b1` dies.
 #
@@ -50,8 +50,8 @@ run = fl.run(day)
 print(run)
 
 # %% [markdown]
-# The shop was told that each of these orders is written, and now some are gone. The picture shows where they were: it
-# has a line for the log of each broker.
+# The shop was told that each of these orders is written, and now some are lost. The picture has a line for the log of
+# each broker, and a red box around the lost orders.
 
 # %%
 axes = run.plot("replicas")

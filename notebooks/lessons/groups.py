@@ -61,7 +61,7 @@ def shares(run: fl.Run, generation: int) -> dict[str, int]:
 
 
 def unread_s(run: fl.Run) -> float:
-    """Returns how many seconds the dead cook's partitions had no reader."""
+    """Returns how many seconds the dead cook's partitions had no consumer."""
     assigned = run.table("group.assigned").query("generation == 2")
     return float(assigned["time_ns"].min() - run.table("node.crashed")["time_ns"].iloc[0]) / 1e9
 

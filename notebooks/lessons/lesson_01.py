@@ -34,7 +34,7 @@ def ends(answer: Data) -> Judged:
                          f"at offset {said - 1} now. We looked: there is none, and this log has no gaps.")
         next_one = cafe.write("one more", partition=0)[0]
         return right(f"We wrote one more order, and it got offset {next_one.offset}. Reading and deleting do not change the end "
-                     "of the log, and an order that the broker refuses gets no offset.")
+                     "of the log, and an order that the broker rejects gets no offset.")
 
 
 def _play_the_day(cafe: Cafe) -> int:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The exercises of lesson 2, what an ack promises. Answers are tested in the simulator."""
+"""The exercises of lesson 2, what an ack guarantees. Answers are tested in the simulator."""
 import faultline as fl
 from lessons.answers import Data, Unclear, names, number
 from lessons.frame import Judged, Lesson, right, wrong
@@ -86,7 +86,7 @@ def settings(answer: Data) -> Judged:
     if lost := worst.account["p1"]["lost"]:
         run = fl.run(scenario, seed=worst.seed)
         return wrong(f"We simulated {len(HIDDEN_SEEDS)} days with your settings. On day {worst.seed}, {lost} acknowledged orders "
-                     "were lost. The blue line shows what the broker has, and the green one what is on the "
+                     "were lost. The yellow line shows what the broker has, and the blue one what is on the "
                      "disk.", draw(run, "ends"))
     slowest = round(max(result.account["p1"]["latency_ms"]["p50"] for result in results))
     if slowest > HALF_WITHIN_MS:

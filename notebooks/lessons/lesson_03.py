@@ -32,11 +32,11 @@ def copies(answer: Data) -> Judged:
     })
     lines = [line for line in lines_in(run) if line.value == b"order 1"]
     if said < len(lines):
-        told = f"We tried it, and found at least {said + 1} copies in the log."
+        told = f"We tried it, and found the order in the log at least {said + 1} times."
         return wrong(f"{told} Count the requests that reach the broker, not the answers that reach the producer.",
                      draw_logs(lines[:said + 1], partitions=1))
     if said > len(lines):
-        return wrong(f"We tried it, and there is no copy number {said} in the log. Which of the four requests never reached the "
+        return wrong(f"We tried it, and the order is in the log fewer than {said} times. Which of the four requests never reached the "
                      "broker?")
     return right("Each request that reaches the broker is written. For the log, it makes no difference whether the answer "
                  "arrives.",
@@ -48,13 +48,13 @@ def once(answer: Data) -> Judged:
     scenario = with_settings(_bad_network(), answer, producer=SETTINGS)
     results = fl.check(scenario, seeds=HIDDEN_SEEDS)
     for measure, words in (("lost", "had been acknowledged, but are not in the log"), ("doubled", "are in the log more than once"),
-                           ("in_doubt", "were given up by the producer, which cannot know whether they were written")):
+                           ("in_doubt", "have an unknown outcome: the producer gave up, and they may or may not be in the log")):
         worst = max(results, key=lambda result: result.account["p1"][measure])
         if count := worst.account["p1"][measure]:
             return wrong(f"We simulated {len(HIDDEN_SEEDS)} days with a bad network. On day {worst.seed}, {count} of "
                          f"{worst.account['p1']['sent']} orders {words}.")
     return right(f"We simulated {len(HIDDEN_SEEDS)} days with a bad network, and every order is in the log exactly once. The "
-                 "producer still retries, but now the broker recognises the copies.")
+                 "producer still retries, but now the broker recognises the duplicates.")
 
 
 def _bad_network() -> Scenario:

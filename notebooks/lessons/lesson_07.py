@@ -52,7 +52,7 @@ def settings(answer: Data) -> Judged:
     told = f"No order was lost on {len(HIDDEN_SEEDS)} days, and acks resumed after at most {silence_s} s."
     if whole_number(scenario["topics"]["orders"]["config"].get("min.insync.replicas", 1)) == 1:
         return right(f"{told} But be careful: with min.insync.replicas=1, a broker that is left alone still says “I have it”. "
-                     "With 2 it refuses new orders instead.")
+                     "With 2 it rejects new orders instead.")
     return right(f"{told} Each ack means that at least two brokers have the order, so one of them may fail.")
 
 

@@ -57,5 +57,5 @@ def three_fires(answer: Data) -> Judged:
 
 def _partitions(stopped_ones: list[int]) -> str:
     if len(stopped_ones) == 1:
-        return f"partition {stopped_ones[0]} refuses"
-    return f"partitions {' and '.join(map(str, stopped_ones))} refuse" if stopped_ones else "no partition refuses"
+        return f"partition {stopped_ones[0]} rejects"
+    return f"partitions {' and '.join(map(str, stopped_ones))} reject" if stopped_ones else "no partition rejects"

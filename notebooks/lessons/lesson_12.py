@@ -70,7 +70,7 @@ def power_fails_with_kafka() -> None:
         except (fl.FaultlineError, FileNotFoundError) as error:
             reason = str(error).removeprefix("faultline: ").split(";")[0]
             show_box("aside", f"Apache Kafka cannot run here, so this part is left out: {reason}. It needs Linux on an x86-64 "
-                              "processor, Java 17 or later, and the command ./dev kafka, which downloads it.")
+                              "CPU, Java 17 or later, and the command ./dev kafka, which downloads it.")
             return
         name = "Faultline" if software == "faultline" else next(run.events(kind="app.broker")).fields["software"]
         print(f"{name}: {run.lost} of {run.account['p1']['acked']} acknowledged orders are lost")

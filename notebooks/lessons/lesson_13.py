@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The exercises of lesson 13, queues. Each answer is tested with evenings in the simulator."""
+"""The exercises of lesson 13, share groups. Each answer is tested with evenings in the simulator."""
 import faultline as fl
 from lessons.answers import Data, Unclear, mapping, whole_number
 from lessons.frame import Judged, Lesson, right, wrong
@@ -18,6 +18,7 @@ ROAST_WAIT_MOST_S = 6
 # By kitchen: orders per second, cooks, how long the last cook needs, and printers.
 KITCHENS = {"ten cooks": (35, 10, 0.1, 2), "one printer": (15, 2, 0.1, 1), "changed orders": (4, 4, 0.3, 2)}
 MUST_KEEP_ORDER = "changed orders"
+NAMES = {"group": "consumer group", "queue": "share group"}
 
 
 @lesson.exercise
@@ -29,7 +30,7 @@ def cooks(answer: Data) -> Judged:
     waits_s = found.longest_wait()[0]
     told = f"With {count} cook{'s' * (count != 1)}, an order waited up to {waits_s:.1f} seconds."
     if waits_s > WAIT_MOST_S:
-        return wrong(f"{told} How many dishes can they make in a second?", draw_waiting({"queue": found}))
+        return wrong(f"{told} How many dishes can they make in a second?", draw_waiting({"share group": found}))
     fewer_s = evening("queue", PER_SECOND, count - 1).longest_wait()[0] if count > 1 else WAIT_MOST_S + 1
     if fewer_s <= WAIT_MOST_S:
         return wrong(f"{told} But with one cook less, it is {fewer_s:.1f} seconds, which is still good enough.")
@@ -83,6 +84,6 @@ def better(answer: Data) -> Judged:
     for name, (per_second, count, slow_s, printers) in KITCHENS.items():
         way = str(said[name])
         if complaint := _complaint(evening(way, per_second, count, slow_s, printers), name == MUST_KEEP_ORDER):
-            return wrong(f"“{name}”: we simulated an evening with a {way}, and {complaint}.")
-    return right("We simulated the three evenings, and no guest complained. A queue gives each order to a cook who has time. A "
-                 "group gives each partition to one cook, who works in order.")
+            return wrong(f"“{name}”: we simulated an evening with a {NAMES[way]}, and {complaint}.")
+    return right("We simulated the three evenings, and no guest complained. A share group gives each order to a cook who has "
+                 "time. A consumer group gives each partition to one cook, who works in order.")

@@ -19,8 +19,8 @@ class Line(NamedTuple):
 
 
 def lines_in(run: fl.Run, topic: str = "orders") -> list[Line]:
-    """Returns the records of a producer that sends them one by one. They are named in the order of their first copy, and all
-    copies share the name."""
+    """Returns the records of a producer that sends them one by one. They are named in the order of their first write, and
+    duplicates share the name."""
     names: dict[tuple[int, int], bytes] = {}
     lines = []
     for event in run.events(kind="log.appended"):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Evenings in a kitchen whose orders come from printers. The cooks are a consumer group or work on a queue (a share group)."""
+"""Evenings in a kitchen whose orders come from printers. The cooks are a consumer group or a share group (a queue)."""
 from collections.abc import Mapping
 from dataclasses import dataclass
 

@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 _BOXES = {"right": ("Right.", "#2e9e4f"), "wrong": ("Not yet.", "#d9662b"), "unclear": ("One moment.", "#8a8a8a"),
           "aside": ("", "")}
 _BORDER = "#3b7dd8"
-_STROKES = ((6, 0.4), (3, 0.8), (1.2, 1))  # width and opacity of the lines in a picture of a run
 
 # The released playground, which contains the cluster as WebAssembly, and the place of the scenario in it.
 PLAYGROUND = Path(__file__).resolve().parents[2] / "docs" / "index.html"
@@ -105,7 +104,7 @@ def by_hand(day: Scenario, at_s: int) -> None:
         display(fl.playground(day, at=f"{at_s}s"))
     except FileNotFoundError:
         if not PLAYGROUND.exists():
-            show_box("aside", "To play with this day by hand, you need a wheel with the playground, or a checkout of Faultline.")
+            show_box("aside", "To simulate this day by hand, you need a wheel with the playground, or a checkout of Faultline.")
             return
         opening = json.dumps({"scenario": json.dumps(day), "seed": str(day.get("seed", 1)), "time": at_s * 10**9})
         page = _OPENING.sub(lambda found: found[1] + opening.replace("<", "\\u003c") + found[2],
@@ -114,13 +113,8 @@ def by_hand(day: Scenario, at_s: int) -> None:
 
 
 def draw(run: fl.Run, what: str) -> "Picture":
-    """Draws the end of the log over time: "ends" for one broker, "replicas" for all. Where lines coincide, all are visible,
-    because each is thinner than the one before."""
-    axes = run.plot(what, axes=new_axes())
-    for (width, opacity), line in zip(_STROKES, axes.lines, strict=False):
-        line.set(linewidth=width, alpha=opacity)
-    axes.legend(loc="upper left")
-    return Picture(axes)
+    """Draws the end of the log over time: "ends" for one broker, "replicas" for all."""
+    return Picture(run.plot(what, axes=new_axes()))
 
 
 def show(evidence: Iterable[object]) -> None:

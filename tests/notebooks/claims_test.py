@@ -5,6 +5,8 @@ from ast import literal_eval
 from pathlib import Path
 from typing import Any
 
+from matplotlib.patches import Rectangle
+
 import faultline as fl
 from lessons.explorer import explore
 from lessons.groups import five_cooks, shares, unread_s
@@ -14,7 +16,7 @@ from lessons.lesson_05 import _short_day, big_orders
 from lessons.lesson_07 import three_brokers
 from lessons.lesson_08 import one_accident
 from lessons.pictures import lines_in
-from lessons.show import why
+from lessons.show import draw, why
 from lessons.two_phase_commit import beginning, is_safe, steps
 
 NOTEBOOKS = Path(__file__).resolve().parents[2] / "notebooks"
@@ -88,6 +90,14 @@ def test_7_b1_writes_alone_while_it_is_cut_off_and_later_cuts_that_off() -> None
     assert [event.node for event in run.events(kind="log.truncated") if event.fields["topic"] == "orders"] == ["b1"]
 
 
+def test_2_and_7_the_red_box_holds_the_lost_orders() -> None:
+    for day, what in ((day_of("02_acks.py"), "ends"), (three_brokers(acks="1"), "replicas")):
+        run = fl.run(day)
+        box, = (shape for shape in draw(run, what).axes.patches if shape.get_label() == "acknowledged, then lost")
+        assert isinstance(box, Rectangle)
+        assert box.get_height() == run.lost > 0
+
+
 def test_8_b1_is_the_controller_too_and_the_next_one_waits_the_whole_timeout_for_it() -> None:
     run = fl.run(one_accident("kill", session_timeout_ms=9000))
     died_s = run.table("node.crashed")["time_ns"].iloc[0] / 1e9
@@ -95,12 +105,12 @@ def test_8_b1_is_the_controller_too_and_the_next_one_waits_the_whole_timeout_for
     controllers = [(node, time_s) for topic, node, time_s in began if topic == "__cluster_metadata"]
     leaders = [(node, time_s) for topic, node, time_s in began if topic == "orders"]
     assert controllers[0][0] == leaders[0][0] == "b1"
-    assert 2 < controllers[1][1] - died_s < 3.5
+    assert round(controllers[1][1] - died_s) == 2
     assert 9 <= leaders[1][1] - controllers[1][1] < 9.5
     assert run.account["p1"]["longest_silence_ms"] / 1000 < leaders[1][1] - died_s + 1
 
 
-def test_8_on_another_day_the_controller_lives_and_the_silence_is_shorter() -> None:
+def test_8_on_another_day_the_controller_lives_and_the_stall_is_shorter() -> None:
     run = fl.run(one_accident("kill", session_timeout_ms=9000), seed=2)
     assert [event.node for event in run.events(kind="broker.leader_began")
             if event.fields["topic"] == "__cluster_metadata"] not in ([], ["b1"])
@@ -110,7 +120,7 @@ def test_8_on_another_day_the_controller_lives_and_the_silence_is_shorter() -> N
 def test_8_a_candidate_with_an_older_log_gets_no_vote() -> None:
     text = (NOTEBOOKS / "08_elections.py").read_text(encoding="utf-8")
     assert "**Raft**" in text
-    assert "Why refuse an older log?" in text
+    assert "Why reject an older log?" in text
     for behind, ahead in (("b3", "b2"), ("b2", "b3")):
         day = one_accident("kill", session_timeout_ms=2000)
         day["faults"]["timeline"].insert(0, {"at": "1s", "kind": "kill", "node": behind, "restart_after": "5s"})
@@ -134,9 +144,14 @@ def test_each_lesson_links_one_primary_source_of_its_own() -> None:
     assert len({found[0] for found in links}) == len(links)
 
 
-def test_9_the_gap_is_three_to_nine_seconds_other_partitions_move_and_the_shares_are_unequal_afterwards() -> None:
-    gaps = [unread_s(fl.run(five_cooks(partitions=10), seed=seed)) for seed in range(1, 13)]
-    assert 3 < min(gaps) < 6 < max(gaps) < 9
+def test_9_the_gap_depends_on_the_last_heartbeat_other_partitions_move_and_the_shares_are_unequal_afterwards() -> None:
+    gaps = []
+    for dies_ms in range(10_000, 13_000, 250):  # one heartbeat interval
+        day = five_cooks(partitions=10)
+        day["faults"]["timeline"][0]["at"] = dies_ms
+        gaps.append(unread_s(fl.run(day)))
+    assert 3 < min(gaps) < 3.5  # the others know at once
+    assert 5.5 < max(gaps) < 6.5
     run = fl.run(five_cooks(partitions=10))
     assigned = run.table("group.assigned")[["index", "node", "generation"]]
     places = run.table("group.assigned.partitions").merge(assigned, on="index")
@@ -144,6 +159,20 @@ def test_9_the_gap_is_three_to_nine_seconds_other_partitions_move_and_the_shares
                               strict=True)) for number in (1, 2))
     assert any(before[partition] != "cook5" and before[partition] != after[partition] for partition in before)
     assert (len(set(shares(run, 1).values())), len(set(shares(run, 2).values()))) == (1, 2)
+
+
+def test_9_the_cooks_use_the_classic_protocol_in_which_the_group_leader_assigns() -> None:
+    assert "the **group leader**, assigns the partitions" in (NOTEBOOKS / "09_groups.py").read_text(encoding="utf-8")
+    requests = fl.run(five_cooks(partitions=10)).table("broker.request")
+    assert {"JoinGroup", "SyncGroup"} <= set(requests["api"])
+    assert "ConsumerGroupHeartbeat" not in set(requests["api"])
+
+
+def test_the_lessons_use_kafkas_words() -> None:
+    texts = {lesson.name: lesson.read_text(encoding="utf-8") for lesson in NOTEBOOKS.glob("*_*.py")}
+    assert "**ISR**" in texts["07_replicas.py"]
+    for name, text in texts.items():
+        assert not re.findall(r"\b(?:platter|promise|reader|worker|processor|in doubt|in-sync set)s?\b", text, re.IGNORECASE), name
 
 
 def test_10_six_groups_of_brokers_can_burn_and_three_rows_have_two_replicas_in_a_rack() -> None:

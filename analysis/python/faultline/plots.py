@@ -1,16 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Plots a partition over time with matplotlib. The lines are those of the run's page; faults are shaded bands behind them."""
+"""Plots a partition over time with matplotlib. The lines are those of the run's page. Faults and outages are grey, and lost
+records are red."""
 from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import cycle
 
 import matplotlib.axes
+import matplotlib.patches
 import matplotlib.pyplot
 import numpy
 
 from faultline.tables import Column, Tables
 
-_LINES = {"end": ("log end", "tab:blue"), "durable": ("durable, according to the log", "tab:orange"),
-          "platter": ("on the platter", "tab:green")}
+# As in the playground, yellow is in memory, blue is on disk, and red is lost.
+_LINES = {"end": ("log end", "#e0a000"), "durable": ("durable, according to the log", "darkgray"),
+          "platter": ("on disk", "#0057b8")}
+_LOST = "#b5261e"
+_LABELS_MAX = 3  # the labels of more losses would cover each other
+_BROKERS = ("tab:cyan", "tab:purple", "black", "tab:olive", "tab:brown", "tab:green")
 
 
 @dataclass(frozen=True)
@@ -37,21 +44,22 @@ def plot(tables: Tables, what: str, log: Log, axes: matplotlib.axes.Axes | None)
         _shade(axes, tables, {broker})
         axes.set_title(f"{topic}-{log.partition} on {broker}")
     elif what == "replicas":
-        for broker in brokers:
-            _draw(axes, lines, is_of_log & (lines["node"] == broker) & (lines["line"] == "end"), broker, None)
+        for broker, color in zip(brokers, cycle(_BROKERS)):
+            _draw(axes, lines, is_of_log & (lines["node"] == broker) & (lines["line"] == "end"), broker, color)
         _shade(axes, tables, set(brokers))
         axes.set_title(f"{topic}-{log.partition}")
     else:
         raise ValueError(f"there is no plot {what!r}; choose 'ends' or 'replicas'")
+    _mark_losses(axes, tables, topic, log.partition)
     axes.set_xlabel("virtual time in s")
     axes.set_ylabel("offset")
     for (width, opacity), drawn in zip(((6, 0.4), (3, 0.8), (1.2, 1)), axes.lines, strict=False):  # lines may coincide
         drawn.set(linewidth=width, alpha=opacity)
-    axes.legend(loc="upper left")
+    axes.legend(loc="upper left", bbox_to_anchor=(1, 1), fontsize="small")
     return axes
 
 
-def _draw(axes: matplotlib.axes.Axes, lines: Mapping[str, Column], chosen: Column, label: str, color: str | None) -> None:
+def _draw(axes: matplotlib.axes.Axes, lines: Mapping[str, Column], chosen: Column, label: str, color: str) -> None:
     times, offsets = lines["time_ns"][chosen], lines["offset"][chosen].astype(float)
     offsets[offsets < 0] = numpy.nan  # no broker serves the log
     if len(times):  # extend the last value to the end of the run
@@ -60,8 +68,35 @@ def _draw(axes: matplotlib.axes.Axes, lines: Mapping[str, Column], chosen: Colum
 
 
 def _shade(axes: matplotlib.axes.Axes, tables: Tables, brokers: set[str]) -> None:
-    for name, color in (("faults", "tab:red"), ("outages", "tab:gray")):
+    """Draws a bar along the top for each fault, and a band of the full height for each outage."""
+    for name, label, bottom, opacity in (("faults", "fault", 0.97, 1), ("outages", "broker is down", 0, 0.12)):
         table = tables[name]
-        for node, begin, end in zip(table["node"], table["from_ns"], table["to_ns"], strict=True):
-            if node in brokers:
-                axes.axvspan(begin / 1e9, max(end, begin + 1e7) / 1e9, color=color, alpha=0.2, linewidth=0)
+        spans = [(begin, end) for node, begin, end in zip(table["node"], table["from_ns"], table["to_ns"], strict=True)
+                 if node in brokers]
+        for number, (begin, end) in enumerate(spans):
+            axes.axvspan(begin / 1e9, max(end, begin + 1e7) / 1e9, ymin=bottom, color="0.3", alpha=opacity,
+                         label=None if number else label)
+
+
+def _mark_losses(axes: matplotlib.axes.Axes, tables: Tables, topic: str, partition: int) -> None:
+    """Draws a box around the offsets of each loss, from the first of their writes until a leader starts without them. If a
+    former leader keeps writing, the box extends to its last lost write."""
+    lines, losses = tables["lines"], tables["losses"]
+    is_end = (lines["topic"] == topic) & (lines["partition"] == partition) & (lines["line"] == "end")
+    times, ends = lines["time_ns"][is_end], lines["offset"][is_end]
+    chosen = (losses["topic"] == topic) & (losses["partition"] == partition)
+    since = 0  # offsets are reused after a loss, so the search for the next one starts there
+    found = sorted(zip(*(losses[name][chosen] for name in ("time_ns", "from", "to")), strict=True))
+    for number, (time, first, end) in enumerate(found):
+        begun, written = (min(times[(times >= since) & (ends >= offset)], default=time) for offset in (first + 1, end))
+        left, right = min(begun, time) / 1e9, max(written, time) / 1e9
+        axes.add_patch(matplotlib.patches.Rectangle((left, first), right - left, end - first, facecolor=f"{_LOST}22",
+                                                    edgecolor=_LOST, linestyle="--", zorder=3,
+                                                    label=None if number else "acknowledged, then lost"))
+        if len(found) <= _LABELS_MAX:
+            offsets = f"offset {first}" if end == first + 1 else f"offsets {first} to {end - 1}"
+            axes.annotate(f"lost: {offsets}", (right, end), xytext=(0, 3), textcoords="offset points", ha="right", color=_LOST)
+        since = time
+    if found:
+        bottom, top = axes.get_ylim()
+        axes.set_ylim(bottom, top + 0.12 * (top - bottom))  # room for a label

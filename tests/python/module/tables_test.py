@@ -50,6 +50,17 @@ def test_the_plot_of_ends_shows_what_the_power_loss_took(played: fl.Run) -> None
     assert numpy.nanmax(end) > numpy.nanmax(durable)
     assert numpy.nanmax(end) > platter[0]
     assert axes.get_title() == "orders-0 on b1"
-    assert [text.get_text() for text in played.plot("replicas").get_legend().get_texts()] == ["b1"]
+    assert [line.get_label() for line in played.plot("replicas").get_lines()] == ["b1"]
     with pytest.raises(LookupError, match="no broker has order-0; the topics are orders"):
         played.plot(topic="order")
+
+
+@pytest.mark.parametrize("what", ["ends", "replicas"])
+def test_plots_mark_the_lost_records_and_only_those(played: fl.Run, small: dict[str, Any], what: str) -> None:
+    axes = played.plot(what)
+    box, = (shape.get_bbox() for shape in axes.patches if shape.get_label() == "acknowledged, then lost")
+    assert (box.y0, box.y1) == (0, played.lost)
+    assert box.x0 < played.tables["node.crashed"]["time_ns"][0] / 1e9 < box.x1
+    assert [text.get_text() for text in axes.texts] == [f"lost: offsets 0 to {played.lost - 1}"]
+    small["faults"]["timeline"] = [{"at": "2s", "kind": "kill"}]
+    assert not any("lost" in text.get_text() for text in fl.run(small).plot(what).get_legend().get_texts())
