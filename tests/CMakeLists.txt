@@ -45,7 +45,7 @@ if(FAULTLINE_TESTS)
   target_compile_options(faultline_quick_test_pch PRIVATE -O0)
 
   if(NOT TARGET faultline_applications)
-    faultline_skipped_test(applications "the tests of --app and --brokers need an x86-64 processor")
+    faultline_skipped_test(applications "the tests of --app and --brokers need an x86-64 CPU")
   endif()
 endif()
 

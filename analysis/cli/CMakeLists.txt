@@ -4,8 +4,8 @@ find_package(CLI11 REQUIRED)
 # What `faultline demo` needs. It is also a program of its own, because the first build makes nothing else.
 faultline_library(
   faultline_story CATCHES POSIX
-  SRCS console.cc demo.cc demo_arguments.cc file_bytes.cc interrupt.cc passwords.cc story.cc verdict_text.cc waiting_line.cc written_content.cc queue_text.cc
-  HDRS applications.h console.h demo.h exit.h file_bytes.h interrupt.h passwords.h queue_text.h story.h verdict_text.h waiting_line.h written_content.h
+  SRCS console.cc demo.cc demo_arguments.cc faults_text.cc file_bytes.cc interrupt.cc passwords.cc story.cc verdict_text.cc waiting_line.cc written_content.cc queue_text.cc
+  HDRS applications.h console.h demo.h exit.h faults_text.h file_bytes.h interrupt.h passwords.h queue_text.h story.h verdict_text.h waiting_line.h written_content.h
   DEPS faultline_base faultline_check faultline_outcome faultline_report faultline_scenario_schema faultline_scenarios faultline_shell_text faultline_whole_file faultline_why
   PRIVATE_LIBS CLI11::CLI11)
 faultline_executable(faultline-demo SRCS demo_main.cc DEPS faultline_story faultline_heap PRIVATE_LIBS CLI11::CLI11)

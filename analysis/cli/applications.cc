@@ -51,7 +51,7 @@ std::string why_no_host(const std::string& feature) {
 #ifdef __wasi__
   return needs_native(feature, "Linux x86-64");
 #else
-  return feature + " needs Linux on an x86-64 processor";
+  return feature + " needs Linux on an x86-64 CPU";
 #endif
 }
 

@@ -120,7 +120,7 @@ std::string branches_text(const Past& past, const search::Branches& branches,
                           const Futures& futures) {
   const std::string at = scenarios::format_duration(branches.at);
   std::string text =
-      fmt::format("{}  seed {}: {} of {} futures that begin at {} fail\n", past.scenario.name,
+      fmt::format("{}  seed {}: {} of {} continuations that begin at {} fail\n", past.scenario.name,
                   past.seed, futures.failed, branches.played, at);
   for (const auto& [property, count] : futures.violated)
     text += fmt::format("  {:>5}  {} ({})\n", count, check::property(property).name, property);
@@ -190,7 +190,7 @@ Exit branch(const BranchOptions& options, const Console& console) {
                              : branches_text(*past, branches, futures));
   if (!are_saved) return Exit::kNoInput;
   if (InterruptGuard::was_interrupted()) {
-    console.complain(fmt::format("interrupted after {} futures\n", branches.played));
+    console.complain(fmt::format("interrupted after {} continuations\n", branches.played));
     return Exit::kInterrupted;
   }
   if (futures.failed > 0) return Exit::kViolated;

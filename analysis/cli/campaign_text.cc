@@ -92,11 +92,16 @@ std::string faults_text(const search::Summary& summary) {
 // Counts the seeds in which the cluster did more than copy records, for each such event.
 std::string cluster_text(const search::Summary& summary) {
   constexpr std::string_view kArea = "cluster: ";
+  const auto title_of = [](std::string_view mark) {  // result files store the marks
+    return mark == "in-sync replicas became fewer"  ? "an ISR shrank"
+           : mark == "in-sync replicas became more" ? "an ISR expanded"
+                                                    : mark;
+  };
   std::string text;
   for (const auto& [mark, count] : summary.marks)
     if (mark.starts_with(kArea))
       text += fmt::format("  {:<10}{:<42} {:>7}\n", text.empty() ? "cluster" : "",
-                          mark.substr(kArea.size()), grouped(count));
+                          title_of(std::string_view(mark).substr(kArea.size())), grouped(count));
   return text;
 }
 
@@ -207,6 +212,7 @@ std::string campaign_text(const scenarios::Scenario& scenario, const search::Res
   const report::RunCounts counts = counts_of(lines, results, summary);
   std::string text =
       outcome_text(report::outcome_of(counts), console) +
+      outcome_text(rules_warning(scenario), console) +
       fmt::format("{}  {}  {} seed{}, {}\n", console.styled(Style::kBold, "RUNS    "),
                   scenario.name, summary.runs, plural(summary.runs),
                   expectation_text(counts, summary, is_good, console));
@@ -222,7 +228,7 @@ std::string campaign_text(const scenarios::Scenario& scenario, const search::Res
   if (!fault.empty()) text += fmt::format("  {}\n", wrapped(fault, console.columns, 2));
   uint64_t episodes = 0;
   for (const auto& [seed, outcome] : results.outcomes) episodes += outcome.episodes;
-  if (episodes > 0) text += fmt::format("  episodes  {} played\n", grouped(episodes));
+  if (episodes > 0) text += fmt::format("  episodes  {} simulated\n", grouped(episodes));
   if (scenario.faults.has_episodes() && results.symptom.empty()) {
     const auto fresh = std::ranges::count(summary.groups, "", &search::Group::bug);
     text +=

@@ -28,7 +28,7 @@ namespace {
 
 constexpr const char* kVerbose = "Also print which rare paths in the broker the seeds reached";
 constexpr const char* kCodes =
-    "List all stalls, exemptions and promises, with the codes for --property";
+    "List all stalls, exemptions and guarantees, with the codes for --property";
 
 // The options of each verb, filled in by CLI11.
 struct Parsed {
@@ -127,7 +127,8 @@ void add_help(CLI::App& app, Parsed& parsed) {
 
 void add_certificates(CLI::App& app, CertificatesOptions& options) {
   CLI::App* verb = app.add_subcommand(
-      "certificates", "Create keys and settings for a broker with TLS, logins and access control");
+      "certificates",
+      "Create keys and settings for a broker with TLS, authentication and access control");
   verb->add_option("DIR", options.folder, "Folder for the files")->required();
   verb->add_option("--host", options.hosts,
                    "Name or address of the broker, as clients know it [localhost, 127.0.0.1]")
@@ -154,7 +155,7 @@ void add_check(CLI::App& check, CheckOptions& options) {
   add_one_seed(check, options.seeds);
   check.add_option("--time", options.time, "Stop after this time, for example 60s");
   check.add_option("--jobs", options.jobs,
-                   "Number of processes; affects only the running time [all processors]");
+                   "Number of processes; affects only the running time [all CPUs]");
   check.add_option("--shard", options.shard,
                    "i/n runs the i-th of n disjoint parts of the seeds; 0/n is n/n");
   check
@@ -213,8 +214,7 @@ void add_runs(CLI::App& app, Parsed& parsed) {
   replay->add_flag("-v,--verbose", parsed.replay.verbose, kCodes);
   add_tries(*replay, parsed.replay.tries);
 
-  CLI::App* check =
-      app.add_subcommand("check", "Run a scenario with many seeds, on all processors");
+  CLI::App* check = app.add_subcommand("check", "Run a scenario with many seeds, on all CPUs");
   add_check(*check, parsed.check);
   CLI::App* merge = app.add_subcommand("merge", "Merge the result files of several checks");
   merge->add_option("RESULTS", parsed.merge.files, "Files written by `check --results`")
@@ -235,13 +235,15 @@ void add_runs(CLI::App& app, Parsed& parsed) {
           [&parsed](size_t count) {
             parsed.check.sets.push_back("faults.episodes=" + std::to_string(count));
           },
-          "Play so many rounds of faults in each run, each with recovery and a judgement. Findings "
+          "Simulate this many rounds of faults in each run, each with recovery and a judgement. "
+          "Findings "
           "become short scenarios and folders for tickets, in --out [findings]")
       ->check(CLI::Range(1, 1000));
   check
-      ->add_option("--repeats", parsed.check.repeats,
-                   "Play each finding of episodes with so many other seeds, to tell how often it "
-                   "reproduces [5]")
+      ->add_option(
+          "--repeats", parsed.check.repeats,
+          "Simulate each finding of episodes with this many other seeds, to see how often it "
+          "reproduces [5]")
       ->check(CLI::Range(0, 1000));
   check->add_flag("--each-place", parsed.check.each_place,
                   "Kill each application once at every kind of place: before and after each sync, "
@@ -262,7 +264,7 @@ void add_compare(CLI::App& app, CompareOptions& options) {
   verb->add_option("--seeds", options.seeds, "Seeds to run, inclusive")->capture_default_str();
   add_one_seed(*verb, options.seeds);
   verb->add_option("--jobs", options.jobs,
-                   "Number of processes; affects only the running time [all processors]");
+                   "Number of processes; affects only the running time [all CPUs]");
   verb->add_option("--symptom", options.symptom, kSymptomHelp);
   verb->add_option("--page", options.page,
                    "Draw both sides on the same axes, for the seed with the worst stall");
@@ -328,10 +330,10 @@ void add_explanations(CLI::App& app, Parsed& parsed) {
   why->add_option("--property", parsed.why.property,
                   "Explain the finding of this property, for example S1");
   why->add_option("--symptom", parsed.why.symptom, kSymptomHelp);
-  why->add_option(
-      "--futures", parsed.why.futures,
-      "Simulate this many futures from each of several moments, to see when the failure became "
-      "likely");
+  why->add_option("--futures", parsed.why.futures,
+                  "Simulate this many continuations from each of several moments, to see when the "
+                  "failure became "
+                  "likely");
   why->add_option(
          "--compare", parsed.why.compare,
          "Compare a failure with at most this many similar runs, to find the decision that "
@@ -376,11 +378,11 @@ void add_metrics(CLI::App& app, MetricsOptions& options) {
 
 void add_branch(CLI::App& app, BranchOptions& options) {
   CLI::App* branch =
-      app.add_subcommand("branch", "Simulate other futures of a run, from a given moment on");
+      app.add_subcommand("branch", "Simulate other continuations of a run, from a given moment on");
   add_source(*branch, options.run, options.seed, options.sets);
   branch->add_option("--at", options.at, "Keep the run as it was up to this time, for example 12s")
       ->required();
-  branch->add_option("--seeds", options.seeds, "Number of futures, or their seeds A..B")
+  branch->add_option("--seeds", options.seeds, "Number of continuations, or their seeds A..B")
       ->capture_default_str();
   branch->add_option("--property", options.property, "Count only violations of this property");
   branch->add_option("--symptom", options.symptom, kSymptomHelp);
@@ -414,7 +416,7 @@ void add_museum(CLI::App& app, MuseumOptions& options) {
 }
 
 constexpr const char* kCommandConfig =
-    "File with Kafka's client properties, for brokers that require a login or TLS";
+    "File with Kafka's client properties, for brokers that require authentication or TLS";
 
 void add_calibrate(CLI::App& app, CalibrateOptions& options) {
   CLI::App* verb = app.add_subcommand("calibrate", "Measure a broker and write its profile");
@@ -506,7 +508,7 @@ void add_review(CLI::App& app, ReviewOptions& options) {
   verb->add_option("--junit", options.junit, "Write JUnit XML to this file");
   verb->add_option("--markdown", options.markdown, "Write Markdown to this file");
   verb->add_option("--jobs", options.jobs,
-                   "Number of processes; affects only the running time [all processors]");
+                   "Number of processes; affects only the running time [all CPUs]");
   verb->add_flag("--json", options.json, "Print the result as one JSON object");
   verb->footer(R"(Your own service (see docs/services.md):
   --app COMMAND             Start the service, and count what ten failures do to its inputs

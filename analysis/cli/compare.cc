@@ -23,7 +23,7 @@
 namespace faultline::cli {
 namespace {
 
-constexpr search::Measure kViolated{.name = "violated", .title = "broken promise"};
+constexpr search::Measure kViolated{.name = "violated", .title = "failed runs"};
 constexpr search::Measure kShown{.name = "the symptom"};
 
 constexpr search::Measure kStall{.name = "worst stall", .is_time = true};
@@ -130,12 +130,12 @@ std::vector<Effect> effects() {
   std::vector<Effect> all = {{kShown.name, "show the symptom"}};
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (!kind.is_mild()) all.push_back({kind.figure, kind.effect});
-  all.insert(all.end(), {{"in doubt", "leave records in doubt"},
+  all.insert(all.end(), {{"in doubt", "leave the outcome of records unknown"},
                          {"sent again", "have programs that send records again"}});
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (kind.is_mild()) all.push_back({kind.figure, kind.effect});
-  all.insert(all.end(), {{"read again", "read records again"},
-                         {kViolated.name, "break a promise"},
+  all.insert(all.end(), {{"read again", "reprocess records"},
+                         {kViolated.name, "violate a guarantee or a limit"},
                          {kStall.name, "stall"}});
   return all;
 }

@@ -171,11 +171,20 @@ std::string padded(std::string_view text, size_t columns) {
   return result;
 }
 
+// A number and the unit of time behind it count as one word.
+static size_t word_length(std::string_view text) {
+  const size_t end = std::min(text.find(' '), text.size());
+  if (end == 0 || end == text.size() || text[end - 1] < '0' || text[end - 1] > '9') return end;
+  const std::string_view rest = text.substr(end + 1);
+  const std::string_view unit = rest.substr(0, rest.find_first_of(" ,;:.)"));
+  return unit == "s" || unit == "ms" ? std::min(text.find(' ', end + 1), text.size()) : end;
+}
+
 std::string wrapped(std::string_view text, size_t columns, size_t indent) {
   std::string result;
   size_t used = indent;
   while (!text.empty()) {
-    const size_t end = std::min(text.find(' '), text.size());
+    const size_t end = word_length(text);
     const std::string_view word = text.substr(0, end);
     const size_t width = width_of(word);
     if (used > indent && used + 1 + width > columns) {

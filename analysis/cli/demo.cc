@@ -75,7 +75,8 @@ Story story_of(const DemoOptions& options) {
     return {
         "Three brokers, with each record on all of them. One broker is cut off from the "
         "others and dies.",
-        {"With acks=all, an ack means that two brokers have the record (min.insync.replicas).",
+        {"With acks=all, an ack means that the whole ISR has the record: here at least two "
+         "brokers.",
          cluster_text("all")},
         {"With acks=1, an ack means that the leader has the record.", cluster_text("1")},
         "scenarios/cluster-3.json",
@@ -134,7 +135,7 @@ Exit demo(const DemoOptions& options, const Console& console) {
   std::error_code error;  // the wheel has no scenarios
   if (std::filesystem::exists(story.scenario, error))
     suggest("faultline run " + story.scenario, story.about_scenario);
-  suggest("faultline init my.json", "write a scenario of your own");
+  suggest("faultline init my.yaml", "write a scenario of your own");
   if (!options.page.empty() && !draw_page(story.first, options, console)) return Exit::kNoInput;
   if (first == check::Verdict::kViolated) return exit_of(first);
   return exit_of(second);

@@ -102,7 +102,7 @@ Result<why::BuildComparison> compare_with_build(const sim::RunFile& run,
                                                 const std::string& program) {
   if (why::is_model_run(run) || why::branch_of(run))
     return fail(ErrorCode::kUnsupported,
-                "only a whole run of a scenario can be compared, not a future or a model");
+                "only a whole run of a scenario can be compared, not a continuation or a model");
   std::error_code error;
   TRY_ASSIGN(const TemporaryFolder folder, TemporaryFolder::create());
   // A shell would not find a program of the current folder by its name alone.

@@ -59,11 +59,11 @@ std::string distribution_text(const std::vector<search::Line>& lines, const Cons
       text =
           fmt::format("  {:<10}{:<{}} {:>10} {:>10} {:>10} {:>10}  {}\n", "clients", "over seeds",
                       kMeasureColumns, "least", "median", "p90", "most", "worst seed");
-    text +=
-        fmt::format("  {}{:<{}} {:>10} {:>10} {:>10} {:>10}  {}\n",
-                    console.styled(Style::kBold, name_column(line.client, last)),
-                    line.measure->name, kMeasureColumns, value_text(line, 0), value_text(line, 50),
-                    value_text(line, 90), value_text(line, 100), line.worst_seed());
+    text += fmt::format("  {}{:<{}} {:>10} {:>10} {:>10} {:>10}  {}\n",
+                        console.styled(Style::kBold, name_column(line.client, last)),
+                        title_of(*line.measure), kMeasureColumns, value_text(line, 0),
+                        value_text(line, 50), value_text(line, 90), value_text(line, 100),
+                        line.worst_seed());
   }
   return text;
 }

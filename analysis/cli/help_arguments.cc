@@ -183,6 +183,53 @@ void collect_words(const CLI::App& verb, const std::string& path,
   }
 }
 
+struct Label {
+  std::string_view label;
+  std::string_view meaning;
+};
+// clang-format off
+constexpr Label kLabels[] = {
+    {"FAULTS", "What the run injected. Times count from the start of the brokers."},
+    {"LOST", "Acknowledged records that are missing from the log at the end."},
+    {"STALLED", "Writes, reads or commits that waited for 8 s or more; the widest effect first."},
+    {"UNACKED", "Records whose send failed, or whose outcome the producer does not know."},
+    {"DUPLICATED", "Records that are in the log twice, or inputs with several committed results."},
+    {"REPROCESSED", "Records that a consumer or group has processed more than once."},
+    {"DROPPED", "Inputs that a program has consumed without a result."},
+    {"UNREAD", "Records that a consumer skipped, or had not processed at the end."},
+    {"SKIPPED", "Records that a group never read, because it failed over to a later offset."},
+    {"ABORTED", "Records of aborted transactions that a read_committed consumer received."},
+    {"REORDERED", "Records that are in the log behind one that their producer sent later."},
+    {"UNSENT", "Records that were due, but that a blocked producer never sent."},
+    {"UNCHECKED", "Acknowledged records that could not be read back at the end."},
+    {"ENDED", "Clients that ended with an error."},
+    {"HUNG", "Clients that did not recover, although the cluster was healthy again."},
+    {"FAILED", "A program or its check ended with another exit code than expected."},
+    {"UNSEEN", "What the requests of a real client do not show; its figures are lower bounds."},
+    {"FULL", "A disk, network interface, link or CPU that was saturated."},
+    {"CAUGHT UP", "How long a broker needed to rejoin the ISR, and what limited it."},
+    {"BEHIND", "A broker that did not rejoin the ISR while the producers were writing."},
+    {"LAG", "The highest lag of a consumer group, and whether it drained."},
+    {"LIMIT", "A limit in `expect` of the scenario, with the value that the run measured."},
+    {"RESULT", "Passed (exit 0), failed (exit 1) or not tested (exit 2), with the reason."},
+    {"PERMITTED", "Unusual behaviour that Kafka allows with these settings."},
+    {"WARNING", "What the run has left out, or may not show."},
+    {"SCALE", "One simulated record models many, so counts and times are estimates."},
+    {"STOPPED", "The real brokers did not start."},
+    {"CRASHED", "The simulator or Faultline's broker has a bug."},
+    {"RUN", "The scenario, its seed, and a hash of all events that identifies the run."},
+    {"RUNS", "The number of seeds, and whether they ended as the scenario expects."},
+    {"REPAIR", "A setting against a harm, and its effect when simulated with the same faults."},
+    {"SOUND", "`review` found no weakness."},
+    {"WEAK", "`review` found a failure that the deployment or service does not survive."},
+    {"ACCEPTED", "`review` found only weaknesses that --accept allows."},
+    {"UNKNOWN", "`review` could not read or measure something, so it gives no verdict."},
+    {"ROLLOUT", "`review --base` simulated the restarts that a change needs."},
+    {"UNCHANGED", "A change does not alter the settings that `review --base` simulates."},
+    {"REMOVED", "A change removes a cluster that `review --base` had read."},
+};
+// clang-format on
+
 }  // namespace
 
 std::string idle_options_text(const CLI::App& app) {
@@ -208,13 +255,16 @@ std::string idle_options_text(const CLI::App& app) {
 }
 
 std::string words_text() {
-  std::string text = "Promises:\n";
+  std::string text = "Labels of the output:\n";
+  for (const Label& each : kLabels) text += fmt::format("  {:<13}{}\n", each.label, each.meaning);
+  text += "\nGuarantees:\n";
   for (const check::Property& each : check::kProperties)
     text += fmt::format("  {}  {}  {}: {}\n", each.id, each.word, each.name, each.meaning);
   text += "\nKinds of harm:\n";
   for (const check::HarmKind& kind : check::kHarmKinds)
-    text += fmt::format("  {:<24}{}; harm.{} in JSON, limit expect.{}, symptom {}\n", kind.label,
-                        kind.text("").substr(1), kind.key, kind.limit.key, kind.symptom);
+    text += fmt::format("  {:<24}{}; harm.{} in JSON, limit expect.{}, symptom {}\n",
+                        check::title_of(kind.label), kind.text("").substr(1), kind.key,
+                        kind.limit.key, kind.symptom);
   text += "\nCauses of stalls and of other harm:\n";
   for (int number = 0; number < check::Cause::kKinds; ++number) {
     const auto kind = static_cast<check::Cause::Kind>(number);

@@ -12,7 +12,8 @@ namespace faultline::cli {
 namespace {
 
 constexpr std::string_view kRunExits =
-    "0 if no promise was broken, although records may be lost; 1 if one was broken or a limit was "
+    "0 if no guarantee was violated, although records may be lost; 1 if one was violated or a "
+    "limit was "
     "exceeded; 2 if the run proves nothing";
 
 constexpr Example kScore{"Rate the output of kafka-topics --describe",
@@ -121,7 +122,7 @@ constexpr HelpPage kPages[] = {
      {{{"Continue a run from 12 s on with five other seeds", "branch bug.flrun --at 12s --seeds 5"},
        {"Count how many of them lose records",
         "branch bug.flrun --at 12s --seeds 5 --symptom lost"}}},
-     "0 if no future fails; 1 if one does; 2 if the futures prove nothing"},
+     "0 if no continuation fails; 1 if one does; 2 if the continuations prove nothing"},
     {"merge",
      {{{"Print the results of a check again", "merge a.jsonl"},
        {"Merge the results of two machines", "merge a.jsonl b.jsonl --junit all.xml"}}},

@@ -39,7 +39,7 @@ std::string read_text(const ImportOptions& options, const layout::Cluster& clust
                                  count_text(cluster.partitions.size(), "partition"));
   const int64_t bytes = std::accumulate(cluster.bytes.begin(), cluster.bytes.end(), int64_t{0});
   if (!cluster.bytes.empty())
-    text += fmt::format(", {} without copies", layout::bytes_text(static_cast<double>(bytes)));
+    text += fmt::format(", {} without replication", layout::bytes_text(static_cast<double>(bytes)));
   return text + "\n";
 }
 

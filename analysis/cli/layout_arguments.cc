@@ -18,7 +18,7 @@ CLI::App* add_verb(CLI::App& layout, LayoutOptions& options, const char* name, c
                    "HOST:PORT of a cluster to read; nothing is changed there");
   verb->add_option(
           "--command-config", options.command_config,
-          "File with Kafka's client properties, for a cluster that requires a login or TLS")
+          "File with Kafka's client properties, for a cluster that requires authentication or TLS")
       ->needs("--bootstrap");
   verb->add_option("--watch", options.watch,
                    "Also measure the cluster's traffic for this long, for example 60s")
@@ -64,9 +64,9 @@ void add_amounts(CLI::App& verb, LayoutOptions& options) {
 void add_profile(CLI::App& verb, LayoutOptions& options) {
   verb.add_option(
       "--profile", options.profile,
-      "Profile with the processor costs of a broker: a file written by `faultline calibrate`, or a "
+      "Profile with the CPU costs of a broker: a file written by `faultline calibrate`, or a "
       "name");
-  verb.add_option("--processors", options.processors, "Processors per broker, for --profile [1]")
+  verb.add_option("--processors", options.processors, "CPUs per broker, for --profile [1]")
       ->check(CLI::PositiveNumber);
   verb.add_option("--record", options.record, "Mean size of a record, for --profile")
       ->default_str("1kB");
@@ -199,7 +199,7 @@ void add_play(CLI::App& layout, LayoutOptions& options) {
   verb->add_option("--time", play.time,
                    "Time limit; single failures and the 100 worst pairs are always simulated")
       ->capture_default_str();
-  verb->add_option("--jobs", play.jobs, "Number of processes; 0: one per processor")
+  verb->add_option("--jobs", play.jobs, "Number of processes; 0: one per CPU")
       ->capture_default_str();
   verb->add_option("--shard", play.shard,
                    "i/n simulates the i-th of n disjoint parts of the failures");

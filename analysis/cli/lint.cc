@@ -11,6 +11,7 @@
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/outline.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/rule_sets.h"
 
 namespace faultline::cli {
 
@@ -49,8 +50,13 @@ Exit lint_file(const std::string& file, const LintOptions& options, const Consol
   if (const auto usable = require_scenario(*source, console); !usable) return usable.error();
   std::vector<scenarios::Override> overrides;
   for (const std::string& set : options.sets) overrides.push_back(scenarios::parse_override(set));
-  const auto outcome =
-      scenarios::parse_scenario(source->scenario, file, overrides, nullptr, read_file);
+  auto outcome = scenarios::parse_scenario(source->scenario, file, overrides, nullptr, read_file);
+  if (outcome.ok() && !outcome.names_rules && !options.canonical &&
+      outcome.scenario.cluster.has_own_brokers())
+    outcome.diagnostics.push_back({.severity = scenarios::Severity::kWarning,
+                                   .file = file,
+                                   .path = "rules",
+                                   .message = std::string(scenarios::kNotKafkaRules)});
   if (options.json) {
     for (const auto& diagnostic : outcome.diagnostics) console.print(as_json(diagnostic));
   } else {

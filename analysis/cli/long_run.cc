@@ -59,7 +59,7 @@ void warn_of_size(const scenarios::Scenario& scenario, size_t runs, bool keeps_e
     if (scenario.scale.empty() && less.records < size.records / 5)
       console.complain(fmt::format(
           "faultline: note: a run of {:.0f} records is slow\n"
-          "  with --set scale=auto, one record stands for many, and a run has about {:.0f}\n",
+          "  with --set scale=auto, one record models many, and a run has about {:.0f}\n",
           size.records, less.records));
     return;
   }
@@ -71,7 +71,7 @@ void warn_of_size(const scenarios::Scenario& scenario, size_t runs, bool keeps_e
       keeps_events ? "; --out keeps every event" : ""));
   if (less.memory < size.memory / 2)
     console.complain(
-        fmt::format("  or try --set scale=auto: one record then stands for many, and a run needs "
+        fmt::format("  or try --set scale=auto: one record then models many, and a run needs "
                     "about {:.1f} GiB\n",
                     std::max(less.memory / kGiB, 0.1)));
 }

@@ -35,7 +35,7 @@ void add_model(CLI::App& app, ModelOptions& options) {
   check->add_flag("--reduce", options.reduce, "Partial-order reduction");
   check->add_flag("--continue", options.keep_going, "Count violations instead of stopping");
   check->add_option("--jobs", options.jobs,
-                    "Number of threads; 0: one per processor. It affects only the running time");
+                    "Number of threads; 0: one per CPU. It affects only the running time");
   check
       ->add_option("--search", options.search,
                    "bfs: breadth first, all cores; dfs: depth first; iddfs: iterative deepening")

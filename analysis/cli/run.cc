@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/cli/faults_text.h"
 #include "analysis/cli/files.h"
 #include "analysis/cli/files_read.h"
 #include "analysis/cli/long_run.h"
@@ -37,23 +38,33 @@ TrialMode mode_of(std::optional<bool> tries) {
   return !tries ? TrialMode::kUsual : *tries ? TrialMode::kAll : TrialMode::kNone;
 }
 
-// Names the real libraries. Waits depend on the library, so a stall of built-in clients says for
-// which one they stand.
-std::string libraries_text(const scenarios::Scenario& scenario, const check::CheckReport& report) {
+std::string libraries_text(const check::CheckReport& report) {
   std::set<std::string> libraries;
   for (const check::ClientAccount& client : report.account)
     if (client.type != check::ClientType::kApplication)
       libraries.insert(client.libraries.begin(), client.libraries.end());
-  const auto has_waited = [&](const scenarios::Client& client) {
-    return !client.is_program() &&
-           std::ranges::any_of(report.stalls, [&](const check::Stall& stall) {
-             return stall.members.contains(client.id);
-           });
-  };
-  std::vector<std::string> names(libraries.begin(), libraries.end());
-  if (std::ranges::any_of(scenario.clients, has_waited))
-    names.emplace_back("built-in, which stand for Java's; --clients plays a real library");
-  return names.empty() ? "" : fmt::format("  clients   {}\n", fmt::join(names, "; "));
+  return libraries.empty() ? "" : fmt::format("  clients   {}\n", fmt::join(libraries, "; "));
+}
+
+// Returns the lines from FAULTS to RUN.
+std::string headline_text(const scenarios::Scenario& played, const scenarios::RunResult& result,
+                          const Console& console) {
+  return outcome_text({faults_line(played, result)}, console) +
+         verdict_text(played.name, result, console, rules_warning(played));
+}
+
+// Returns what is modelled, and the totals of the user's programs or, with -v, of all clients.
+std::string clients_text(const scenarios::Scenario& played, const check::CheckReport& report,
+                         const scenarios::QueueAccounts& queues, bool is_verbose,
+                         const Console& console) {
+  if (is_verbose)
+    return rules_text(played, console, is_verbose) + libraries_text(report) +
+           account_text(report.account, queues.list(), console);
+  check::Account programs = report.account;
+  std::erase_if(programs, [](const check::ClientAccount& each) {
+    return each.type != check::ClientType::kApplication;
+  });
+  return models_text(played, console) + libraries_text(report) + account_text(programs, console);
 }
 
 std::string files_text(const scenarios::ChangedFiles& files, const Console& console) {
@@ -158,16 +169,15 @@ Exit run(const RunVerbOptions& options, const Console& console) {
         add_queues(omissions.add_to(search::run_json(scenario->name, result)), queues.list());
     console.print(story.add_to(json, played));
   } else {
-    console.print(verdict_text(scenario->name, result, console));
+    console.print(headline_text(played, result, console));
     if (!printed.brokers().empty())
       console.print(fmt::format("  brokers   {}\n", printed.brokers()));
-    console.print(
-        libraries_text(played, result.report) +
-        account_text(result.report.account, queues.list(), console) + omissions.text(console) +
-        files_text(result.files, console) +
-        fmt::format("  replay    {}\n", command_again(options, *scenario, seed, console)) +
-        rules_text(*scenario, console, options.verbose) +
-        run_text(played, result, console, options.verbose));
+    console.print(clients_text(played, result.report, queues, options.verbose, console) +
+                  omissions.text(console) + files_text(result.files, console));
+    if (options.verbose || !options.out.empty() || result.report.verdict != check::Verdict::kHeld)
+      console.print(
+          fmt::format("  replay    {}\n", command_again(options, *scenario, seed, console)));
+    console.print(run_text(played, result, console, options.verbose));
   }
   if (is_interrupted) return report_interruption(result, !options.out.empty(), console);
   const bool is_saved =
@@ -275,7 +285,7 @@ Exit replay(const ReplayOptions& options, const Console& console) {
                 branch ? TrialMode::kNone : mode_of(options.tries), console);
   };
   if (options.json) try_repairs();
-  if (!options.json) console.print(verdict_text(scenario->name, result, console));
+  if (!options.json) console.print(headline_text(played, result, console));
   const bool is_same =
       result.recorder->fingerprint() == recorded_run->info.fingerprint && result.replay_on_track;
   std::ranges::move(files.changes_since(FilesRead(*recorded_run), !is_same),
@@ -296,8 +306,7 @@ Exit replay(const ReplayOptions& options, const Console& console) {
   if (!changes.empty())
     console.complain("faultline: it is the same run, although inputs differ\n" + indented(changes));
   if (options.json) return exit_of(result.report.verdict);
-  console.print(account_text(result.report.account, queues.list(), console));
-  console.print(rules_text(*scenario, console, options.verbose));
+  console.print(clients_text(played, result.report, queues, options.verbose, console));
   console.print(run_text(played, result, console, options.verbose));
   console.print(
       fmt::format("  replayed  {} events, equal bit for bit\n", result.recorder->event_count()));

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/cli/faults_text.h"
 #include "analysis/cli/files.h"
 #include "analysis/cli/verdict_text.h"
 #include "analysis/explain/report/cluster_story.h"
@@ -71,6 +72,7 @@ Exit run_on_nodes(const std::string& on, const RunVerbOptions& options, const Co
     console.print(story.add_to(search::run_json(scenario->name, *result), result->played));
     return exit_of(result->report.verdict);
   }
+  console.print(outcome_text({faults_line(result->played, *result)}, console));
   console.print(verdict_text(scenario->name, *result, console));
   console.print(fmt::format("  on        {}\n", real_options.software.name));
   console.print(account_text(result->report.account, console));

@@ -18,6 +18,7 @@
 #include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/units.h"
+#include "scenarios/harness/schema/yaml_text.h"
 
 namespace faultline::cli {
 namespace {
@@ -177,7 +178,8 @@ Exit shrink(const ShrinkVerbOptions& options, const Console& console) {
     return exit;
   }
   if (!options.out.empty()) {
-    if (!save(options.out, Content::kScenario, text, console)) return Exit::kNoInput;
+    if (!save(options.out, Content::kScenario, scenarios::text_for(options.out, text), console))
+      return Exit::kNoInput;
     summary += fmt::format("  see       faultline run {0}{1}; faultline why {0}{1}\n",
                            shell_quoted(options.out), permission_for(shrunk->scenario));
   }

@@ -52,7 +52,7 @@ Result<Source> source_of_run(const std::string& path, const std::string& bytes) 
                                    shell_quoted(path));
   if (why::branch_of(*run))
     source.objection = fmt::format(
-        "{} is one future of a run, but this command needs a whole run: use its scenario and "
+        "{} is one continuation of a run, but this command needs a whole run: use its scenario and "
         "--seed {}",
         path, run->info.seed);
   source.run = std::move(*run);

@@ -127,7 +127,7 @@ inputs.txt     the versions, and a digest of each input from this machine
                             : fmt::format("{}", fmt::join(found.finding.signs, "; "))),
       fmt::arg("own", fmt::format("{}with its seed {}", shows(outcome, found.key()) ? "" : "NOT ",
                                   scenario.seed)),
-      fmt::arg("others", others.outcomes.empty() ? "; other seeds were not played"
+      fmt::arg("others", others.outcomes.empty() ? "; other seeds were not simulated"
                                                  : fmt::format(", and with {} of {} other seeds",
                                                                again, others.outcomes.size())),
       fmt::arg("permission", permission_for(scenario)));

@@ -3,15 +3,13 @@
 #include "analysis/cli/verdict_text.h"
 
 #include <algorithm>
-#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/cli/faults_text.h"
 #include "analysis/explain/report/account_text.h"
-#include "scenarios/harness/run/broker_program.h"
 #include "scenarios/harness/schema/rule_sets.h"
-#include "scenarios/harness/schema/sites.h"
 
 namespace faultline::cli {
 namespace {
@@ -26,10 +24,6 @@ Style style_of(report::Mood mood) {
     case report::Mood::kBad: return Style::kRed;
   }
   return Style::kPlain;
-}
-
-std::string moment_text(int64_t ns) {
-  return fmt::format("{}.{:03}s", ns / 1'000'000'000, ns / 1'000'000 % 1000);
 }
 
 std::string finding_text(const check::PropertyResult& property, const check::Finding& finding,
@@ -48,45 +42,6 @@ std::string finding_text(const check::PropertyResult& property, const check::Fin
   return text;
 }
 
-std::string faults_text(const scenarios::Scenario& scenario, const scenarios::RunResult& result) {
-  std::map<NodeId, std::string> names;
-  for (const auto& [name, node] : scenarios::number_nodes(scenario)) names[node] = name;
-  std::map<int64_t, std::string> links;  // by fault
-  for (int64_t place = 1; const scenarios::Fault& fault : scenario.faults.timeline) {
-    if (is_of_link(fault) && scenario.faults.episodes == 0)
-      links[fault.id != 0 ? fault.id : place] =
-          fmt::format("{}{}", fault.site, fmt::join(fault.link, "-"));
-    ++place;
-  }
-  std::string text;
-  for (size_t i = 0; i < result.plan.faults.size(); ++i) {
-    const sim::PlannedFault& fault = result.plan.faults[i];
-    const sim::FaultEffects& effects = result.effects[i];
-    const auto episode =
-        std::ranges::find(result.episodes, fault.episode, &scenarios::PlayedEpisode::number);
-    int64_t at_ns = (fault.at + fault.waited + result.begin).ns;
-    if (fault.episode > 0) {
-      if (episode == result.episodes.end()) continue;
-      at_ns = std::max(at_ns, episode->began_ns + fault.at.ns);
-      if (i == 0 || result.plan.faults[i - 1].episode != fault.episode)
-        text += fmt::format("            episode {}, judged {} after its faults\n", fault.episode,
-                            check::length_text(episode->recovery.ns));
-    }
-    std::string effect = "no effect";
-    if (effects.count > 0)
-      effect = fmt::format("{} effect{}", grouped(effects.count), effects.count == 1 ? "" : "s");
-    if (effects.bytes > 0) effect += fmt::format(", {} bytes", grouped(effects.bytes));
-    if (!fault.struck.empty()) effect += ", " + fault.struck;
-    if (fault.waits_for_place() && !fault.within && fault.struck.empty())
-      effect += fmt::format(": the program never came to the place \"{}\"", fault.place);
-    if (!fault.role.empty()) effect += fmt::format(", targeted at the {}", fault.role);
-    const std::string& target = links.contains(fault.id) ? links[fault.id] : names[fault.node];
-    text += fmt::format("            {:>9}  {:<19} {:<6} {}\n", moment_text(at_ns),
-                        to_string(fault.kind), fault.waits_for_role() ? "none" : target, effect);
-  }
-  return text;
-}
-
 // Lists the properties with this verdict, with their codes. Leaves out those with
 // exceptions.
 std::string properties_text(std::string_view title, check::Verdict verdict,
@@ -102,13 +57,12 @@ std::string properties_text(std::string_view title, check::Verdict verdict,
 }
 
 // Lists the properties that were not violated, but do not cover everything that was lost.
-std::string exceptions_text(const check::CheckReport& report, bool is_verbose) {
+std::string exceptions_text(const check::CheckReport& report) {
   std::string text;
   for (const check::PropertyResult& result : report.properties) {
     if (result.verdict == check::Verdict::kViolated || result.permitted == 0) continue;
-    text += fmt::format("  permitted {} exception{} to \"{}\"", grouped(result.permitted),
-                        result.permitted == 1 ? "" : "s", result.property.name);
-    text += is_verbose ? fmt::format(" ({})\n", result.property.id) : "\n";
+    text += fmt::format("  permitted {} exception{} to \"{}\" ({})\n", grouped(result.permitted),
+                        result.permitted == 1 ? "" : "s", result.property.name, result.property.id);
   }
   return text;
 }
@@ -130,22 +84,6 @@ std::string start_failure_of(const scenarios::RunResult& result) {
   return has_failed ? result.stopped_because.substr(kSetUp.size()) : std::string();
 }
 
-// Lists the requests that failed on demand. `--json` lists all.
-std::string failed_requests_text(const scenarios::RunResult& result) {
-  constexpr size_t kShown = 10;
-  const size_t count = result.failed_requests.size();
-  if (count == 0) return {};
-  std::string text = fmt::format("  errors    {} {} failed on demand\n", grouped(count),
-                                 count == 1 ? "request" : "requests");
-  for (size_t i = 0; i < std::min(count, kShown); ++i) {
-    const scenarios::FailedRequest& each = result.failed_requests[i];
-    text += fmt::format("            {:>9}  {:<6} {} of {}: {}\n", moment_text(each.at.ns),
-                        each.broker, each.api, each.client, each.error);
-  }
-  if (count > kShown) text += fmt::format("            and {} more\n", grouped(count - kShown));
-  return text;
-}
-
 }  // namespace
 
 Exit exit_of(check::Verdict verdict) {
@@ -160,23 +98,29 @@ Exit exit_of(check::Verdict verdict) {
 std::string outcome_text(const report::OutcomeLines& lines, const Console& console, size_t indent) {
   std::string text;
   for (const report::OutcomeLine& line : lines) {
-    const std::string label = line.is_detail()
-                                  ? fmt::format("  {:<7}", line.label)
-                                  : console.styled(Style::kBold, fmt::format("{:<9}", line.label));
+    const std::string label =
+        line.is_detail() ? fmt::format("  {:<7}", line.label)
+                         : console.styled(Style::kBold, fmt::format("{:<9}", line.title()));
+    const size_t margin = indent + std::max<size_t>(9, line.title().size()) + 1;
     const bool is_pasted = line.label == "try";
     text += fmt::format(
         "{}{} {}\n", std::string(indent, ' '), label,
         console.styled(style_of(line.mood),
-                       is_pasted ? line.text : wrapped(line.text, console.columns, indent + 10)));
+                       is_pasted ? line.text : wrapped(line.text, console.columns, margin)));
   }
   return text;
 }
 
 std::string verdict_text(const std::string& scenario, const scenarios::RunResult& result,
-                         const Console& console) {
+                         const Console& console, const report::OutcomeLines& warnings) {
   const std::string failure = start_failure_of(result);
   report::OutcomeLines lines = report::outcome_of(result.report);
   std::erase_if(lines, [](const report::OutcomeLine& line) { return line.is_advice(); });
+  for (report::OutcomeLine& line : lines)
+    if (line.title() == "RESULT")
+      line.text.insert(std::min(line.text.find(':'), line.text.size()),
+                       fmt::format(" (exit {})", static_cast<int>(exit_of(result.report.verdict))));
+  lines.insert(lines.end(), warnings.begin(), warnings.end());
   const std::string outcome =
       failure.empty() ? outcome_text(lines, console)
                       : fmt::format("{}  {}\n  --app-output - prints all that the brokers wrote\n",
@@ -197,6 +141,25 @@ std::string account_text(const check::Account& all, const Console& console) {
   return text;
 }
 
+report::OutcomeLines rules_warning(const scenarios::Scenario& scenario) {
+  if (scenario.rules != scenarios::RuleSet::kFaultline || !scenario.cluster.has_own_brokers())
+    return {};
+  return {{"WARNING", std::string(scenarios::kNotKafkaRules), report::Mood::kWarning}};
+}
+
+std::string models_text(const scenarios::Scenario& scenario, const Console& console) {
+  std::vector<std::string> models;
+  const std::string_view rules = rules_name(scenario.rules);
+  if (scenario.cluster.has_own_brokers())
+    models.push_back(rules.starts_with("kafka-") ? fmt::format("Kafka {}", rules.substr(6))
+                                                 : "Faultline's own rules");
+  if (!std::ranges::all_of(scenario.clients, &scenarios::Client::is_program))
+    models.emplace_back("Java's clients");
+  const std::string text = fmt::format("{}{}-v shows each client and fault",
+                                       fmt::join(models, " with "), models.empty() ? "" : "; ");
+  return outcome_text({{models.empty() ? "details" : "models", text}}, console);
+}
+
 std::string rules_text(const scenarios::Scenario& scenario, const Console& console,
                        bool is_verbose) {
   using scenarios::RuleSet;
@@ -215,34 +178,31 @@ std::string run_text(const scenarios::Scenario& scenario, const scenarios::RunRe
   std::string text;
   if (!result.stopped_because.empty() && start_failure_of(result).empty())
     text += fmt::format("  stopped   {}\n", result.stopped_because);
-  if (report.offsets_reused > 0)
-    text +=
-        fmt::format("  reused    {} offsets were assigned again\n", grouped(report.offsets_reused));
-  if (!result.plan.faults.empty())
-    text += fmt::format("  faults    {} planned, {} had an effect, {} during a write\n",
-                        result.plan.faults.size(), report.faults, report.faults_overlapping) +
-            faults_text(scenario, result);
-  text += failed_requests_text(result);
-  text += exceptions_text(report, is_verbose);
   if (is_verbose) {
+    if (report.offsets_reused > 0)
+      text += fmt::format("  reused    {} offsets were assigned again\n",
+                          grouped(report.offsets_reused));
+    text += faults_table(scenario, result) + exceptions_text(report);
     for (const check::Stall& stall : report.stalls)
       text += fmt::format("  stalled   {}\n",
                           wrapped(report::stall_text(stall) + ": " + report::cause_text(stall),
                                   console.columns, 12));
-    text += excused_text(report) + properties_text("kept", check::Verdict::kHeld, report, console) +
+    text += excused_text(report) + properties_text("held", check::Verdict::kHeld, report, console) +
             properties_text("untested", check::Verdict::kUnknown, report, console);
   }
   for (const check::PropertyResult& property : report.properties) {
+    if (property.property.id == "A2" && !is_verbose) continue;  // each limit has a line LIMIT
     size_t shown = 0;
     for (const check::Finding& finding : property.findings) {
       const bool matters = finding.kind == check::Finding::Kind::kViolation ||
-                           finding.kind == check::Finding::Kind::kPermittedLoss;
+                           (is_verbose && finding.kind == check::Finding::Kind::kPermittedLoss);
       if (matters && shown++ < kFindingsShown) text += finding_text(property, finding, console);
     }
     if (property.violations > kFindingsShown)
       text += fmt::format("      and {} more of this kind\n", property.violations - kFindingsShown);
   }
-  if (!scenarios::is_as_expected(scenario, report))
+  if (scenario.expect.verdict == scenarios::Verdict::kViolated &&
+      !scenarios::is_as_expected(scenario, report))
     text += "  This is not what the scenario expects.\n";
   return text;
 }

@@ -125,7 +125,7 @@ Result<void> add_chances(const sim::RunFile& run, uint64_t futures,
   if (futures == 0 || !told.has_finding || why::is_model_run(run)) return {};
   if (why::branch_of(run))
     return fail(ErrorCode::kInvalidArgument,
-                "this file is one future of a run, but --futures needs a whole run");
+                "this file is one continuation of a run, but --futures needs a whole run");
   TRY_ASSIGN(scenarios::Scenario scenario, why::scenario_of(run, "the recorded scenario"));
   scenario.host = host;
   const Instant begin =

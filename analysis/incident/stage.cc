@@ -574,7 +574,7 @@ Result<Stage> set_up(const Story& story, const Understood& understood, const Ask
   stage.notes.insert(
       stage.notes.begin(),
       fmt::format(
-          "a small cluster stands for yours: {} broker{}, one controller, one topic and no racks",
+          "a small cluster models yours: {} broker{}, one controller, one topic and no racks",
           brokers, brokers == 1 ? "" : "s"));
   return stage;
 }

@@ -540,10 +540,10 @@ constexpr View kCopiedAgain =
     "a connector found no stored position and copied its tables from the start, so records that "
     "the "
     "topic already had are in it twice. The cluster did nothing wrong: keep the topic of "
-    "offset.storage.topic, and let readers replace records with the same key";
+    "offset.storage.topic, and let consumers replace records with the same key";
 constexpr View kOlderCommit =
     "a commit failed during a rebalance. Some client libraries repeat it later, even after newer "
-    "ones, and the next reader of the partition starts at the older offset (Spring Kafka before "
+    "ones, and the next consumer of the partition starts at the older offset (Spring Kafka before "
     "3.1.4): update the library; the cooperative-sticky assignor and group.instance.id avoid "
     "rebalances";
 constexpr View kSameId =
@@ -559,7 +559,8 @@ constexpr Unsimulated kBeyond[] = {
     {Word::kWentBack, FactKind::kCleanerDead,
      "the simulator cannot reproduce a stopped log cleaner"},
     {Word::kRefused, FactKind::kDenied,
-     "a permission or a login is missing, which is not a failure of the cluster: `kafka-acls "
+     "a permission is missing, or authentication fails, which is not a failure of the cluster: "
+     "`kafka-acls "
      "--list` shows the permissions"},
     {Word::kLost, FactKind::kCompacts, kCompacted},
     {Word::kSkipped, FactKind::kCompacts, kCompacted},

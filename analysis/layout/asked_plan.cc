@@ -26,15 +26,15 @@ constexpr PlanOption kOptions[] = {
     {"--survive", "1",
      "How many brokers may fail while the others carry the whole load; rack or zone: a whole one"},
     {"--fill", "80%",
-     "How full network, disk and processors of a broker may be, also after that failure"},
+     "How full network, disk and CPUs of a broker may be, also after that failure"},
     {"--network", "1250MB",
      "Bytes per second that a broker's network carries in each direction; in a cloud, its "
      "baseline"},
     {"--disk", "500MB", "Bytes per second that a broker's disk can write"},
     {"--disk-size", "", "Disk size per broker [the cheapest from 500GB to 16TB]"},
-    {"--processors", "4", "Processors per broker"},
+    {"--processors", "4", "CPUs per broker"},
     {"--profile", "kafka-4.1-here",
-     "Profile with the processor costs of a broker: a file written by `faultline calibrate`, or a "
+     "Profile with the CPU costs of a broker: a file written by `faultline calibrate`, or a "
      "name"},
     {"--partition", "10MB", "Bytes per second that one partition can carry"},
     {"--partition-count", "",

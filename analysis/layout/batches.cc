@@ -61,7 +61,8 @@ std::vector<std::string> pace_notes(const Cluster& cluster, const std::vector<Ba
         bytes_text(pace.throttle / receivers)));
   const queueing::Capacity& capacity = pace.capacity.of(time.broker);
   if (time.seconds > 0 && capacity.network <= 0 && capacity.disk <= 0)
-    notes.emplace_back("the machines are unknown: the times assume that cards and disks keep up");
+    notes.emplace_back(
+        "the machines are unknown: the times assume that networks and disks keep up");
   return notes;
 }
 

@@ -23,10 +23,11 @@ std::string stranded_text(const Cluster& cluster) {
       if (std::ranges::find(holders, broker) == holders.end()) holders.push_back(broker);
   if (holders.empty()) return "; no broker is known to have a complete copy";
   std::ranges::sort(holders);
-  return fmt::format("; {} complete {} on broker{} {}, which must come back",
-                     cluster.stranded.size() == 1 ? "its only" : "their only",
-                     cluster.stranded.size() == 1 && holders.size() == 1 ? "copy is" : "copies are",
-                     holders.size() == 1 ? "" : "s", broker_names(cluster, holders));
+  return fmt::format(
+      "; {} complete {} on broker{} {}, which must come back",
+      cluster.stranded.size() == 1 ? "its only" : "their only",
+      cluster.stranded.size() == 1 && holders.size() == 1 ? "replica is" : "replicas are",
+      holders.size() == 1 ? "" : "s", broker_names(cluster, holders));
 }
 
 // Describes partitions that have another number of replicas than the rest of their topic. `what`
@@ -73,7 +74,7 @@ std::vector<Finding> findings_of(const Cluster& cluster, const Health& health) {
   of_partitions("offline", health.offline, "without a leader");
   if (!health.offline.empty()) findings.back().told += stranded_text(cluster);
   of_partitions("refusing", health.refusing, "with too few in-sync replicas for acks=all");
-  of_partitions("lagging", health.lagging, "with a replica that is not in sync");
+  of_partitions("lagging", health.lagging, "with a replica that is not in the ISR");
   if (!health.surplus.empty())
     findings.push_back({"copies", copies_text(cluster, health.surplus,
                                               "Perhaps a move was cancelled: delete the surplus")});

@@ -204,14 +204,13 @@ std::string headroom_text(const Cluster& cluster, const Score& score) {
   } else if (!room.is_known()) {
     text += "  how far it can grow is unknown: --network and --disk set the capacity of a broker\n";
   } else {
-    text +=
-        fmt::format("  {} {:.2f} times the current traffic: then broker {} is full ({})\n",
-                    room.is_overloaded() ? "TOO MUCH: the cluster carries" : "the cluster carries",
-                    room.factor, cluster.brokers[room.broker], resource_name(room.resource));
+    text += fmt::format(
+        "  {} {:.2f} times the current traffic: then broker {} is full ({})\n",
+        room.is_overloaded() ? "TOO MUCH: the cluster carries" : "the cluster carries", room.factor,
+        cluster.brokers[room.broker], resource_title(resource_name(room.resource)));
     if (const HeadroomRange& range = score.headroom_range; range.low < range.high)
-      text +=
-          fmt::format("  between {:.2f} and {:.2f} times, because processor costs are estimates\n",
-                      range.low, range.high);
+      text += fmt::format("  between {:.2f} and {:.2f} times, because CPU costs are estimates\n",
+                          range.low, range.high);
     for (const bool racks : {false, true})
       if (const Failure* failure = tightest_failure(score, racks))
         text += wrapped(fmt::format("  {:.2f} times if {} fails: {}", failure->headroom.factor,

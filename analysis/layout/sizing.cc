@@ -342,18 +342,17 @@ std::vector<OtherTerms> other_terms(const Needs& needs) {
         is_tiered ? "fast reads of records older than a day" : "records older than a day",
         [](Needs& other) { other.retention_seconds = kDay; });
   if (needs.replication > 2)
-    add(fmt::format("{} copies", needs.replication - 1),
+    add(fmt::format("replication factor {}", needs.replication - 1),
         needs.replication == 3
             ? "safety: while a broker is down, only one copy is left, and its disk "
               "must not fail"
             : "safety: one broker less may fail",
         [](Needs& other) { --other.replication; });
   if (needs.capacity.processors > 0)
-    add(fmt::format("{:g} processors per broker", 2 * needs.capacity.processors), "",
-        [](Needs& other) {
-          other.capacity.processors *= 2;
-          other.rates.broker *= 2;
-        });
+    add(fmt::format("{:g} CPUs per broker", 2 * needs.capacity.processors), "", [](Needs& other) {
+      other.capacity.processors *= 2;
+      other.rates.broker *= 2;
+    });
   return terms;
 }
 

@@ -13,12 +13,11 @@ namespace faultline::layout {
 namespace {
 
 std::string reason_for(const Needs& needs, const Sizing& sizing) {
-  if (sizing.limit != "disk space") return sizing.limit;
-  return fmt::format(
-      "disk space: {}/s, stored for {} in {}, take {}", bytes_text(needs.traffic),
-      hours_text(needs.retention_seconds / 3600),
-      needs.replication == 1 ? "1 copy" : fmt::format("{} copies", needs.replication),
-      bytes_text(needs.traffic * needs.retention_seconds * needs.replication));
+  if (sizing.limit != "disk space") return std::string(resource_title(sizing.limit));
+  return fmt::format("disk space: {}/s, stored for {} with replication factor {}, take {}",
+                     bytes_text(needs.traffic), hours_text(needs.retention_seconds / 3600),
+                     needs.replication,
+                     bytes_text(needs.traffic * needs.retention_seconds * needs.replication));
 }
 
 std::string controllers_text(const Cluster& cluster) {
@@ -34,7 +33,7 @@ std::string controllers_text(const Cluster& cluster) {
 std::string load_text(const Needs& needs, const Sizing& sizing) {
   std::vector<std::string> uses;
   for (const auto& [name, use] : peak_uses(needs, sizing))
-    uses.push_back(fmt::format("{} {}", name, use_percent(use)));
+    uses.push_back(fmt::format("{} {}", resource_title(name), use_percent(use)));
   return fmt::format("{}: {}", outage_text(sizing), fmt::join(uses, ", "));
 }
 
@@ -60,7 +59,7 @@ std::string room_text(const Sizing& sizing) {
   if (low < high)
     return fmt::format(
         "with all brokers up, it carries {:.1f} to {:.1f} times this traffic ({}); "
-        "processor costs are estimates",
+        "CPU costs are estimates",
         low, high, use_text(sizing.headroom));
   return fmt::format("with all brokers up, it carries {:.1f} times this traffic ({})", low,
                      use_text(sizing.headroom));

@@ -106,9 +106,9 @@ std::string verdict_on_rows(const Cluster& cluster, const Score& score) {
                                    names_of(cluster, health.down),
                                    health.down.size() == 1 ? "is" : "are", next));
   if (!cluster.knows_in_sync)
-    return fmt::format("If all copies are complete, which this input does not show: {}.", next);
+    return fmt::format("If all replicas are complete, which this input does not show: {}.", next);
   if (!health.lagging.empty())
-    return fmt::format("Everything works, but some copies are incomplete; {}.", next);
+    return fmt::format("Everything works, but some replicas are incomplete; {}.", next);
   return fmt::format("The cluster is healthy; {}{}.", harm.empty() ? "" : "but ", next);
 }
 

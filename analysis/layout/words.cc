@@ -76,6 +76,10 @@ std::vector<std::string> left_out_list(const Cluster& cluster) {
   return rows;
 }
 
+std::string_view resource_title(std::string_view name) {
+  return name.starts_with("processor") ? "CPU" : name;
+}
+
 std::string_view resource_name(queueing::Resource resource) {
   switch (resource) {
     case queueing::Resource::kNone: return "nothing";
@@ -94,7 +98,8 @@ std::string use_percent(double use) {
 }
 
 std::string use_text(const queueing::Headroom& room) {
-  return fmt::format("{} at {}", resource_name(room.resource), use_percent(room.use()));
+  return fmt::format("{} at {}", resource_title(resource_name(room.resource)),
+                     use_percent(room.use()));
 }
 
 std::string busiest_text(const Cluster& cluster, const queueing::Headroom& room) {

@@ -26,7 +26,9 @@ std::string left_out_text(const Cluster& cluster);
 std::string left_out_warning(const Cluster& cluster);
 // Returns these rows, each as e.g. "layout.csv:3: "n/a" is not a partition".
 std::vector<std::string> left_out_list(const Cluster& cluster);
-std::string_view resource_name(queueing::Resource resource);
+std::string_view resource_name(queueing::Resource resource);  // as in JSON
+// Returns the word that people see for the name of a resource or a limit.
+std::string_view resource_title(std::string_view name);
 // Returns e.g. "137%". Rounds up, so that an overload is never shown as 100%.
 std::string use_percent(double use);
 // Returns e.g. "network out at 137%".

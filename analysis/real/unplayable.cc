@@ -53,7 +53,8 @@ void check_machines(const scenarios::Scenario& scenario, const sim::FaultPlan& p
     lines.emplace_back("cluster.controllers: on real nodes, the first brokers are controllers");
   if (!scenario.links.empty() ||
       std::ranges::any_of(scenario.faults.timeline, scenarios::is_of_link))
-    lines.emplace_back("links: real nodes have no links between racks; --brokers kafka plays them");
+    lines.emplace_back(
+        "links: real nodes have no links between racks; --brokers kafka simulates them");
   if (scenario.cluster.has_remote_storage)
     lines.emplace_back("cluster.remote_storage: only --brokers kafka has a remote store");
   bool are_first = true;
@@ -63,7 +64,8 @@ void check_machines(const scenarios::Scenario& scenario, const sim::FaultPlan& p
     lines.emplace_back("cluster.voters: on real nodes, the first brokers are controllers");
   if (scenario.cluster.release != sim::BrokerRelease::kSame ||
       std::ranges::any_of(plan.faults, changes_release))
-    lines.emplace_back("release: real nodes keep their release; --brokers kafka plays upgrades");
+    lines.emplace_back(
+        "release: real nodes keep their release; --brokers kafka simulates upgrades");
   if (scenario.cluster.disk.count > 1)
     lines.emplace_back("cluster.disk.count: real nodes have one log directory");
   if (scenario.cluster.has_limit())
@@ -95,7 +97,7 @@ std::vector<std::string> find_unplayable(const scenarios::Scenario& scenario,
   const auto brokers = static_cast<int32_t>(scenario.cluster.nodes().size());
   check_machines(scenario, plan, lines);
   if (!scenario.scale.empty() && scenario.scale != "1")
-    lines.emplace_back("scale: the records of real nodes cannot stand for others");
+    lines.emplace_back("scale: the records of real nodes cannot model others");
   if (!scenario.errors.empty())
     lines.emplace_back("errors: only simulated brokers return errors on demand in a run");
   if (std::ranges::any_of(plan.faults, &sim::PlannedFault::waits_for_role))

@@ -12,21 +12,21 @@ namespace {
 constexpr Measure kProducer[] = {
     {.name = "sent", .is_better_high = true},
     {.name = "acked", .is_better_high = true},
-    {.name = "refused"},
-    {.name = "in doubt"},
+    {.name = "refused", .title = "failed"},
+    {.name = "in doubt", .title = "outcome unknown"},
     {.name = "lost"},
-    {.name = "doubled"},
+    {.name = "doubled", .title = "duplicated"},
     {.name = "latency p50", .is_time = true},
     {.name = "latency p99", .is_time = true},
     {.name = "latency max", .is_time = true},
-    {.name = "longest silence", .is_time = true},
+    {.name = "longest silence", .title = "longest stall", .is_time = true},
 };
 constexpr Measure kConsumer[] = {
     {.name = "read", .is_better_high = true},
     {.name = "skipped"},
-    {.name = "read again"},
+    {.name = "read again", .title = "reprocessed"},
     {.name = "greatest lag"},
-    {.name = "longest silence", .is_time = true},
+    {.name = "longest silence", .title = "longest stall", .is_time = true},
 };
 
 // Both lists, but with the longest silence only once, and what only applications have.

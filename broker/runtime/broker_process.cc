@@ -134,7 +134,8 @@ void warn_of_open_listeners(const BrokerOptions& options, LineLog& log) {
   if (open.empty()) return;
   log.say(LogLevel::kWarn, "process.configuration",
           "other machines can connect to " + open +
-              " without a login, and read and change all data. To serve only this machine, listen "
+              " without authentication, and read and change all data. To serve only this machine, "
+              "listen "
               "on 127.0.0.1");
 }
 

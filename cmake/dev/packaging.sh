@@ -23,7 +23,7 @@ run_wheel() {
   environment_of tests/python/requirements.txt python
   compile dev --target faultline faultline-broker
   compile_module_if_possible
-  build/python/bin/python analysis/python/pack.py build/bin build/wheels
+  build/python/bin/python analysis/python/pack.py build/bin "${1:-build/wheels}"
 }
 
 # One jar for all processors whose broker has been built: `./dev arm` builds that for ARM.
@@ -91,30 +91,44 @@ run_installation() {
   python3 -B tests/deploy/installation.py "$@"
 }
 
-# Wheel and pages name the commit before the release, from which they differ only in the version.
-run_release() {
-  [[ -z $(git status --porcelain) ]] || die "commit your changes first: a release names the commit from which it was built"
-  .ci/run --passed || die "nothing was released"
-  install "${wasm_packages[@]}" binaryen zopfli chromium firefox-esr
+# The files of a release name the commit from which they are built. With a tag, the version must be that of the tag.
+run_assets() {
+  local version folder=build/release
+  version=$(sed -n 's/^project(faultline VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
+  [[ ${1:-v$version} == "v$version" ]] || die "the tag is $1, but the version is $version; tag the commit of ./dev release as v$version"
+  install "${wasm_packages[@]}" binaryen zopfli python3-venv
   install_commands node=nodejs
-  local version
-  version=$(python3 -B cmake/raise_version.py "$@")
-  trap 'say "nothing was released; to undo the changes: git stash --include-untracked"' EXIT
   fetch_codecs
-  run_wheel
+  rm -rf $folder
+  run_wheel $folder
   # The page becomes 11% smaller with wasm-opt, and 4% smaller with zopfli than with gzip. Together they take two minutes.
   # The lowest kilobyte of memory is the far end of the stack, so it is unused.
   wasm-opt --mvp-features --enable-sign-ext --low-memory-unused -Os -Oz build/wasm/bin/playground.wasm -o build/wasm/bin/small.wasm
   zopfli --i5 -c build/wasm/bin/small.wasm >build/bin/playground.wasm.gz
-  node analysis/web/playground/release.mjs build/bin "$(git rev-parse HEAD)" docs/index.html
-  build/bin/faultline layout page -o docs/planner.html
+  node analysis/web/playground/release.mjs build/bin "$(git rev-parse HEAD)" $folder/playground.html
+  build/bin/faultline layout page -o $folder/planner.html
+  run_installation assets
+  (cd $folder && sha256sum -- *.whl *.html >SHA256SUMS)
+  awk -v title="## [$version]" '/^## / { inside = index($0, title) == 1; next } inside' CHANGELOG.md >build/release-notes.md
+  say "$folder has both wheels and both pages of $version"
+}
+
+# Wheel and pages name the commit before the release, from which they differ only in the version.
+run_release() {
+  [[ -z $(git status --porcelain) ]] || die "commit your changes first: a release names the commit from which it was built"
+  .ci/run --passed || die "nothing was released"
+  install chromium firefox-esr
+  local version
+  version=$(python3 -B cmake/raise_version.py "$@")
+  trap 'say "nothing was released; to undo the changes: git stash --include-untracked"' EXIT
+  run_assets "v$version"
   rm docs/*.whl
-  cp "build/wheels/faultline_sim-$version-py3-none-any.whl" docs/
-  run_installation wheel
+  cp build/release/{*-py3-none-any.whl,planner.html} docs/
+  cp build/release/playground.html docs/index.html
   FAULTLINE_RELEASE=$PWD/docs FAULTLINE_ALLOWED_SKIPS=/dev/null check dev -R '^(browser\.(release|planner)|python\.laptop|released\.version)'
   git add --all
   git commit --quiet -m "release: $version"
   trap - EXIT
   .ci/run --keep-passes HEAD~
-  say "release $version has been tested and committed"
+  say "release $version has been tested and committed; to publish it: git tag v$version && git push origin HEAD v$version"
 }

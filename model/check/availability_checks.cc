@@ -136,7 +136,7 @@ void AvailabilityChecks::on(const Moment& moment, const history::PartitionDecide
       continue;
     Finding finding = finding_at(
         moment, {.partition = id}, "healthy-replica-stays-in-sync", "",
-        fmt::format("node {} was removed from the in-sync set, although nothing was wrong with it, "
+        fmt::format("node {} was removed from the ISR, although nothing was wrong with it, "
                     "with the leader, node {}, or with the controller, node {}",
                     member, before.leader, cluster().controller().node));
     finding.since_ns = since;
@@ -193,12 +193,11 @@ void AvailabilityChecks::judge_ends(const Moment& moment, const TopicPartition& 
     if (!lag.is_overdue(next, end_of(partition, member), sound_ns,
                         lag_ns_ * 3 / 2 + bounds().failover.ns()))
       continue;
-    Finding finding =
-        finding_at(moment, {.partition = id, .from = lag.goal - 1, .end = lag.goal},
-                   "slow-replica-leaves-in-sync",
-                   "its leader, which can reach the controller, continues without it",
-                   fmt::format("node {} lacks records of node {} and is still in the in-sync set",
-                               member, leader));
+    Finding finding = finding_at(
+        moment, {.partition = id, .from = lag.goal - 1, .end = lag.goal},
+        "slow-replica-leaves-in-sync",
+        "its leader, which can reach the controller, continues without it",
+        fmt::format("node {} lacks records of node {} and is still in the ISR", member, leader));
     finding.since_ns = lag.since_ns;
     exceeds(std::move(finding),
             Bound("one and a half replica.lag.time.max.ms", lag_ns_ * 3 / 2) + bounds().failover);
@@ -254,11 +253,11 @@ void AvailabilityChecks::on(const Moment& moment, const history::RunEnded& event
                                      was_moved(id) ? copied_ns_[member] : 0);
       if (excuses("recent-fault", since == INT64_MAX)) continue;
       const Bound bound = Bound("broker.session.timeout.ms", session_ns_) + bounds().echo;
-      Finding finding =
-          finding_at(moment, {.partition = id}, "recovered-replica-back-in-sync", "",
-                     fmt::format("node {} is not in sync, although nothing is wrong with it, with "
-                                 "the leader, node {}, or with the controller, node {}",
-                                 member, decided.leader, cluster().controller().node));
+      Finding finding = finding_at(
+          moment, {.partition = id}, "recovered-replica-back-in-sync", "",
+          fmt::format("node {} is not in the ISR, although nothing is wrong with it, with "
+                      "the leader, node {}, or with the controller, node {}",
+                      member, decided.leader, cluster().controller().node));
       finding.since_ns = since;
       exceeds(std::move(finding), bound, since + bound.ns() - moment.header.time_ns);
     }

@@ -131,17 +131,17 @@ class CompactionChecker final : public PropertyChecker {
       count_check();
       const auto met = read.find(key);
       if (met != read.end() && met->second.offset >= acked.offset) continue;
-      violated(
-          {.subject = log.subject(acked.offset),
-           .since_ns = acked.time_ns,
-           .detected_ns = moment.header.time_ns,
-           .rule = RuleId("newest-record-kept"),
-           .observed = met == read.end()
-                           ? std::string("a reader of the whole log found no record of this key")
-                           : fmt::format("the newest record of this key that a reader of the whole "
-                                         "log found is at offset {}",
-                                         met->second.offset),
-           .events = {acked.event, moment.header.id}});
+      violated({.subject = log.subject(acked.offset),
+                .since_ns = acked.time_ns,
+                .detected_ns = moment.header.time_ns,
+                .rule = RuleId("newest-record-kept"),
+                .observed =
+                    met == read.end()
+                        ? std::string("a consumer of the whole log found no record of this key")
+                        : fmt::format("the newest record of this key that a consumer of the whole "
+                                      "log found is at offset {}",
+                                      met->second.offset),
+                .events = {acked.event, moment.header.id}});
     }
   }
 
@@ -154,21 +154,22 @@ class CompactionChecker final : public PropertyChecker {
       if (newest.offset != missed.deletion.offset || met.offset > newest.offset) continue;
       if (missed.is_late) {
         permit(
-            fmt::format("a reader of {} missed a tombstone: it did not get there within "
+            fmt::format("a consumer of {} missed a tombstone: it did not get there within "
                         "delete.retention.ms ({})",
                         newest.log->name().topic, keyed_[newest.digest].delete_retention_ms));
         continue;
       }
-      violated({.subject = newest.log->subject(newest.offset),
-                .since_ns = missed.time_ns,
-                .detected_ns = moment.header.time_ns,
-                .rule = RuleId("deletion-seen-in-time"),
-                .expected = fmt::format(
-                    "the deletion can be read for {} ms after a reader got the value at offset {}",
-                    keyed_[newest.digest].delete_retention_ms, met.offset),
-                .observed = fmt::format("it was removed after {} ms",
-                                        (missed.time_ns - met.time_ns) / kMillisecond),
-                .events = {newest.event}});
+      violated(
+          {.subject = newest.log->subject(newest.offset),
+           .since_ns = missed.time_ns,
+           .detected_ns = moment.header.time_ns,
+           .rule = RuleId("deletion-seen-in-time"),
+           .expected = fmt::format(
+               "the deletion can be read for {} ms after a consumer got the value at offset {}",
+               keyed_[newest.digest].delete_retention_ms, met.offset),
+           .observed = fmt::format("it was removed after {} ms",
+                                   (missed.time_ns - met.time_ns) / kMillisecond),
+           .events = {newest.event}});
     }
   }
 

@@ -133,9 +133,8 @@ class EligibleLeadersChecker final : public PropertyChecker {
       if (std::ranges::count(reassigned.replicas, member) == 0)
         violated(finding_at(
             moment, {.partition = {event.topic, event.partition}}, "only-replicas-in-sync", "",
-            fmt::format(
-                "the controllers remove the replica of node {}, and keep it in the in-sync set",
-                member)));
+            fmt::format("the controllers remove the replica of node {}, and keep it in the ISR",
+                        member)));
   }
 
   void judge_leaderless(const Moment& moment, const TopicPartition& id) {

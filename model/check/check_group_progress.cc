@@ -295,7 +295,7 @@ class ProgressChecker final : public MembersChecker {
       return;
     count_check();
     if (!members().has_reader(place))
-      return overdue(about(moment, place, "partition-has-reader", "it has no reader"), needed_,
+      return overdue(about(moment, place, "partition-has-reader", "it has no consumer"), needed_,
                      early_ns_);
     const auto acked = acked_.find(place.second);
     if (acked == acked_.end() || acked->second.front().time_ns >= settled_ns_) return;

@@ -69,7 +69,7 @@ class LostWritesChecker final : public PropertyChecker {
       const LossJudgement loss =
           log.causes().damaged_from <= offset
               ? judge_loss(log.causes(), offset, *log.slot_at(offset))
-              : LossJudgement{false, "a reader of the whole log did not find it"};
+              : LossJudgement{false, "a consumer of the whole log did not find it"};
       count_loss(log, *log.slot_at(offset), loss);
       report(moment, log, offset, offset + 1, *log.slot_at(offset), loss);
     }
@@ -123,7 +123,7 @@ class LostWritesChecker final : public PropertyChecker {
              .detected_ns = moment.header.time_ns,
              .rule = RuleId("acked-record-kept"),
              .observed = fmt::format(
-                 "{} was acked without an offset, and a reader of the whole log did not find it",
+                 "{} was acked without an offset, and a consumer of the whole log did not find it",
                  each.send->to_string()),
              .events = {each.send->resolved, moment.header.id}});
       return true;

@@ -66,7 +66,7 @@ class OffsetsChecker final : public PropertyChecker {
               .since_ns = moment.header.time_ns,
               .detected_ns = moment.header.time_ns,
               .rule = RuleId("reader-continues"),
-              .expected = fmt::format("the reader continues at offset {}", reader.next),
+              .expected = fmt::format("the consumer continues at offset {}", reader.next),
               .observed = fmt::format("it fetches from offset {} without a reset", event.offset),
               .events = {moment.header.id}});
   }

@@ -125,7 +125,7 @@ class ServedGroupsChecker final : public PropertyChecker {
       if (excuses("recent-fault", due_ns == INT64_MAX) || moment.header.time_ns <= due_ns) continue;
       Finding finding = finding_in_group(
           moment, {name, id}, "working-group-reads",
-          fmt::format("it has no reader, although {} members work", group.members.size()));
+          fmt::format("it has no consumer, although {} members work", group.members.size()));
       finding.since_ns = since_ns;
       overdue(std::move(finding), bounds().rebalance + sources_.pace.work());
       since_ns = moment.header.time_ns;  // reported once

@@ -141,8 +141,9 @@ class ServedReadsChecker final : public PropertyChecker {
     Finding finding = finding_at(
         moment, {.partition = reading.log->name(), .from = next, .end = partition.committed_end()},
         "committed-records-served",
-        fmt::format("a reader gets committed records within {} s, because node {} leads and works",
-                    bound_.ns() / 1'000'000'000, leader),
+        fmt::format(
+            "a consumer gets committed records within {} s, because node {} leads and works",
+            bound_.ns() / 1'000'000'000, leader),
         fmt::format("the consumer on node {} is still waiting for offset {}", reading.reader.first,
                     next));
     finding.since_ns = reading.moved_ns;

@@ -193,7 +193,7 @@ class Division {
 
   void of_drops() {
     add({.text = "their results were lost"}, client_.lost);
-    add(with_text(of_deletion(), "the reader skipped them"), client_.balance.skipped());
+    add(with_text(of_deletion(), "the consumer skipped them"), client_.balance.skipped());
     for (const auto& [reason, count] : client_.discarded) add({Cause::kApplication, reason}, count);
     if (client_.has_spoken)
       add({Cause::kApplication,
@@ -216,7 +216,7 @@ class Division {
           return each.cause.kind == Cause::kOffsetsLost ||
                  (each.cause.kind == Cause::kOffsetsExpired && each.cause.subject == client_.group);
         },
-        {Cause::kReset, "the reader had no valid committed offset", "auto.offset.reset", reset});
+        {Cause::kReset, "the consumer had no valid committed offset", "auto.offset.reset", reset});
     cause.text += fmt::format(", so auto.offset.reset {}", effect);
     return cause;
   }
@@ -228,8 +228,9 @@ class Division {
       if (report_.offsets_reused > 0 && loss.topics.contains(client_.balance.missed_in.topic))
         return with_text(
             loss.cause,
-            "they got the offsets of lost records, which the reader had already passed");
-    return {.text = "the reader skipped them: `faultline why --symptom skipped FILE` shows where"};
+            "they got the offsets of lost records, which the consumer had already passed");
+    return {.text =
+                "the consumer skipped them: `faultline why --symptom skipped FILE` shows where"};
   }
 
   void of_unfinished() {
@@ -247,13 +248,14 @@ class Division {
     const std::string_view commit =
         client_.commits_by_timer ? "enable.auto.commit" : "application.commit";
     add({Cause::kEarlyCommit,
-         fmt::format("they were committed before their work had ended ({}), and the reader resumed "
-                     "behind them",
-                     commit),
+         fmt::format(
+             "they were committed before their work had ended ({}), and the consumer resumed "
+             "behind them",
+             commit),
          commit},
         balance.unfinished[Balance::kAbandoned], topics);
     add({Cause::kGivenUp,
-         "the queue gave them up after group.share.delivery.count.limit deliveries",
+         "the share group gave them up after group.share.delivery.count.limit deliveries",
          "group.share.delivery.count.limit"},
         balance.unfinished[Balance::kGivenUp], topics);
     const auto is_last = [&](const Stall& each) {
@@ -266,7 +268,7 @@ class Division {
                                                title_of(last->cause().kind))),
           rest_, topics);
     else if (report_.property("Sg4") == nullptr)
-      add({.text = "the reader had not finished them at the end"});
+      add({.text = "the consumer had not finished them at the end"});
   }
 
   Cause of_rereads() const {
@@ -278,9 +280,9 @@ class Division {
     if (client_.balance.rewound_by != 0)
       return of_reset(client_.balance.rewound_by, "went back to the start of the log");
     if (!client_.commits_by_timer)
-      return {Cause::kUncommitted, "a reader ended or lost its partitions before its commit"};
+      return {Cause::kUncommitted, "a consumer ended or lost its partitions before its commit"};
     return {Cause::kUncommitted,
-            "a reader ended or lost its partitions between two commits (auto.commit.interval.ms)",
+            "a consumer ended or lost its partitions between two commits (auto.commit.interval.ms)",
             "auto.commit.interval.ms"};
   }
 

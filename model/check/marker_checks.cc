@@ -71,7 +71,7 @@ void MarkerChecks::on(const Moment& moment, const history::StableRead& event) {
     Finding finding = finding_at(
         moment, {.partition = partition, .from = open.first_offset, .end = open.first_offset + 1},
         "stable-offset-waits",
-        fmt::format("readers of committed records stop before the transaction of producer {}, "
+        fmt::format("consumers of committed records stop before the transaction of producer {}, "
                     "which has been open since offset {}",
                     open.producer, open.first_offset),
         fmt::format("the last stable offset is {}", stable));

@@ -37,7 +37,7 @@ inline constexpr Property kProperties[] = {
      "Once a record is acked, every fetch sent later sees a log that holds it.", "read-your-acks"},
     {"I7", "offsets gapless and unique",
      "A log assigns offsets without gaps, reuses them only if the end of the log was lost, and "
-     "returns them unchanged to readers.",
+     "returns them unchanged to consumers.",
      "gapless-offsets"},
     {"S1", "acked means durable where promised",
      "An ack that promises fsync is sent only for durable records, and no crash destroys them.",
@@ -47,7 +47,8 @@ inline constexpr Property kProperties[] = {
      "that it had flushed and with matching indexes.",
      "legal-recovery"},
     {"S3", "compaction keeps the newest of each key",
-     "A reader of a whole compacted partition gets the newest acknowledged record of each key, or "
+     "A consumer of a whole compacted partition gets the newest acknowledged record of each key, "
+     "or "
      "a newer one, and learns in time that a key was deleted.",
      "newest-of-each-key"},
     {"S4", "retention deletes only what its limits allow",
@@ -103,14 +104,14 @@ inline constexpr Property kProperties[] = {
      "If a snapshot of the cluster's metadata is read back, it gives the same metadata.",
      "whole-snapshots"},
     {"I5", "the high watermark is within the log",
-     "No high watermark, recovered or returned to a reader, is beyond the end of the log.",
+     "No high watermark, recovered or returned to a consumer, is beyond the end of the log.",
      "high-watermark-in-log"},
     {"H5", "a search by time finds the first record",
      "A search for a timestamp returns the offset of the first record with at least this "
      "timestamp.",
      "found-by-time"},
-    {"Gp1", "one reader for each partition of a group",
-     "No partition has two readers that are members of the same generation.", "one-owner"},
+    {"Gp1", "one consumer for each partition of a group",
+     "No partition has two consumers that are members of the same generation.", "one-owner"},
     {"Gp2", "a generation assigns each partition once",
      "Each generation has a higher number than the previous one, and assigns every partition "
      "exactly once. Each member gets its part.",
@@ -131,7 +132,7 @@ inline constexpr Property kProperties[] = {
      "below it.",
      "no-skipped-records"},
     {"Gp7", "a group reads to the end",
-     "After the faults, each partition has a reader, which gets acknowledged records as soon as "
+     "After the faults, each partition has a consumer, which gets acknowledged records as soon as "
      "the application needs them.",
      "read-to-the-end"},
     {"Gp8", "commits go forward",
@@ -151,8 +152,8 @@ inline constexpr Property kProperties[] = {
      "Each record that is read, processed and written in transactions has exactly one committed "
      "result.",
      "exactly-once"},
-    {"T4", "readers wait for open transactions",
-     "The last stable offset that is returned to readers is never beyond the start of an open "
+    {"T4", "consumers wait for open transactions",
+     "The last stable offset that is returned to consumers is never beyond the start of an open "
      "transaction.",
      "stable-reads"},
     {"T5", "one outcome in all partitions",
@@ -180,7 +181,7 @@ inline constexpr Property kProperties[] = {
      "Whenever a task begins, is closed or is written to disk, its state matches the changelog at "
      "that offset.",
      "true-state"},
-    {"Sg1", "one worker for each record of a queue",
+    {"Sg1", "one share consumer for each record of a share group",
      "No record of a share group is with two of its members.", "one-worker"},
     {"Sg2", "finished work stays finished",
      "A record that a share group has accepted, rejected or given up is not delivered again.",
@@ -189,17 +190,17 @@ inline constexpr Property kProperties[] = {
      "A share group delivers a record at most group.share.delivery.count.limit times, and once "
      "more for each new leader. It does not give up a record earlier.",
      "limited-deliveries"},
-    {"Sg4", "a queue is worked off",
+    {"Sg4", "a share group finishes its records",
      "After the faults, every record of a share group is accepted, rejected or given up.",
      "worked-off"},
     {"B1", "no loss in budget, no silent loss",
-     "A plan that destroys fewer copies than the acks guarantee loses nothing; one that destroys "
+     "A plan that destroys fewer replicas than the acks guarantee loses nothing; one that destroys "
      "more loses only records that a fault has hit.",
      "fault-budget"},
     {"A1", "applications end as expected",
      "A user's program ends with the exit code that the scenario expects.", "expected-exit"},
     {"A2", "outages stay within your limits",
-     "Writes and reads wait no longer, and no more records are lost, refused or duplicated, than "
+     "Writes and reads wait no longer, and no more records are lost, failed or duplicated, than "
      "the scenario expects.",
      "within-limits"},
     {"Ep1", "recovery after each episode",

@@ -16,6 +16,14 @@
 
 namespace faultline::check {
 
+// A limit in `expect`, and what the run has measured for it.
+struct MeasuredLimit {
+  std::string key;       // "write_silence_max"
+  std::string limit;     // "9 s"
+  std::string measured;  // "12.4 s"; empty if the run could not measure it
+  bool is_exceeded = false;
+};
+
 struct CheckReport {
   Verdict verdict = Verdict::kUnknown;  // only decide() sets this and `why_unknown`
   std::string why_unknown;
@@ -23,6 +31,7 @@ struct CheckReport {
   std::string untested;  // why a complete run has tested no promise of the brokers; or empty
   std::string rules;     // the key `rules` of the scenario; empty if there is no scenario
   std::vector<PropertyResult> properties;
+  std::vector<MeasuredLimit> limits;
   Account account;            // of the clients that the options name
   std::vector<Stall> stalls;  // the longest first
   HarmCauses evidence;        // deletions, lost offsets and the like: possible causes of harm

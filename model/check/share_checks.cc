@@ -153,8 +153,9 @@ void ShareChecks::on(const Moment& moment, const history::ShareHeard& event) {
   if (known == queues_.end()) return;  // real brokers emit no events
   if (event.what == history::ShareHeard::kMissing) {
     if (event.end <= compacted_ends_[id]) return;
-    ends_.violated(about_record(moment, event.group, id, event.start, "acquired-record-sent",
-                                "a worker has acquired it, but the response does not contain it"));
+    ends_.violated(
+        about_record(moment, event.group, id, event.start, "acquired-record-sent",
+                     "a share consumer has acquired it, but the response does not contain it"));
     return;
   }
   workers_[moment.header.node].group = event.group;
@@ -162,9 +163,9 @@ void ShareChecks::on(const Moment& moment, const history::ShareHeard& event) {
   for (Offset offset = event.start; offset < event.end; ++offset) {
     finished_.count_check();
     if (queue.records[offset].outcome.empty())
-      finished_.violated(
-          about_record(moment, event.group, id, offset, "confirmed-verdict-counts",
-                       "a worker was told that its verdict counts, but no leader has applied it"));
+      finished_.violated(about_record(
+          moment, event.group, id, offset, "confirmed-verdict-counts",
+          "a share consumer was told that its verdict counts, but no leader has applied it"));
   }
 }
 

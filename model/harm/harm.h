@@ -40,12 +40,12 @@ struct HarmKind {
     std::string_view outcome;  // continues "3 records were"
   };
 
-  std::string text(std::string_view amount) const;  // "3 records stored again"
+  std::string text(std::string_view amount) const;  // "3 records never processed"
   constexpr bool is_mild() const { return rank == Rank::kMild; }
 
   uint64_t Harm::* count;
   std::string_view key;    // in JSON
-  std::string_view label;  // of its headline
+  std::string_view label;  // of its headline, in JSON; see title_of()
   std::string_view noun;
   std::string_view rest;
   Limit limit;
@@ -62,10 +62,10 @@ inline constexpr std::array kHarmKinds = {
     HarmKind{&Harm::lost, "lost", "LOST", "record", "acknowledged, but missing",
              {"lost_max", "losses-within-limit", "producers", "lost"},
              "lost", "lost", "lose records", Rank::kLoss, "H2"},
-    HarmKind{&Harm::refused, "refused", "REFUSED", "record", "failed or in doubt",
-             {"refused_max", "refusals-within-limit", "producers", "refused or in doubt"},
+    HarmKind{&Harm::refused, "refused", "REFUSED", "record", "that failed or whose outcome is unknown",
+             {"refused_max", "refusals-within-limit", "producers", "not acknowledged"},
              "refused", "refused", "fail to send records", Rank::kFailure},
-    HarmKind{&Harm::doubled, "doubled", "DOUBLED", "record", "stored again",
+    HarmKind{&Harm::doubled, "doubled", "DOUBLED", "record", "duplicated in the log",
              {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},
              "duplicated", "doubled", "write records twice", Rank::kDuplicate, "H3"},
     HarmKind{&Harm::processed_twice, "processed_twice", "REPEATED", "input", "with more than one committed result",
@@ -104,6 +104,14 @@ static_assert(sizeof(Harm) == kHarmKinds.size() * sizeof(uint64_t), "each count 
 
 constexpr const HarmKind& kind_of(uint64_t Harm::* count) {
   return *std::ranges::find(kHarmKinds, count, &HarmKind::count);
+}
+
+// Returns the label that people see. `--json` keeps the labels of the first release.
+constexpr std::string_view title_of(std::string_view label) {
+  if (label == "DOUBLED" || label == "REPEATED") return "DUPLICATED";
+  if (label == "REREAD" || label == "TWICE") return "REPROCESSED";
+  if (label == "REFUSED") return "UNACKED";
+  return label == "PROMISES" ? "RESULT" : label;
 }
 
 // Returns the first kind that has the same limit.

@@ -61,7 +61,7 @@ std::string Bottlenecks::user_of(const ResourceUsed::Transfer& transfer) const {
     const ClientSetup& client = found->second;
     if (!client.group.empty()) return "group " + client.group;
     if (!client.writes.empty()) return "the producers of " + client.writes;
-    return client.topics.empty() ? client.name : "the readers of " + client.topics.front();
+    return client.topics.empty() ? client.name : "the consumers of " + client.topics.front();
   }
   const std::map<int32_t, std::string> copies = catch_ups_.copies_to(transfer.to);
   if (!copies.contains(transfer.from)) return "replication";

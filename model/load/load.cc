@@ -83,7 +83,7 @@ std::string Bottleneck::state_text() const {
 std::string Bottleneck::text() const {
   using Use = history::ResourceUsed;
   const std::string size = bytes_text(limit);
-  if (resource == Use::kProcessor) return "the processor of " + node;
+  if (resource == Use::kProcessor) return "the CPU of " + node;
   if (resource == Use::kLink)
     return fmt::format("the link from {} to {} ({}/s)", node,
                        peer.empty() ? "the other site" : peer, size);
@@ -91,7 +91,7 @@ std::string Bottleneck::text() const {
   if (operations_max > 0)
     return fmt::format("the disk of {} ({} operations/s)", node, operations_max);
   if (resource == Use::kDisk) return fmt::format("the disk of {} (throughput {}/s)", node, size);
-  return fmt::format("the network card of {} ({}/s {})", node, size,
+  return fmt::format("the network interface of {} ({}/s {})", node, size,
                      resource == Use::kCardIn ? "in" : "out");
 }
 

@@ -33,9 +33,8 @@ Elr roomy_elr(int32_t min_in_sync) {
 }
 
 std::string text_of(const history::PartitionDecided& decided) {
-  return fmt::format("leader {} in epoch {}, in sync {}, eligible {}", decided.leader,
-                     decided.epoch, fmt::join(decided.in_sync, " "),
-                     fmt::join(decided.eligible, " "));
+  return fmt::format("leader {} in epoch {}, ISR {}, eligible {}", decided.leader, decided.epoch,
+                     fmt::join(decided.in_sync, " "), fmt::join(decided.eligible, " "));
 }
 
 // Only steps of the brokers involved may explain a decision, and none that concern records.

@@ -165,7 +165,7 @@ class FailoverCount : FailoverEvidence {
     if (std::ranges::any_of(originals, is_revived))
       report_.warnings.insert("aborted records of " + topic + " became readable in " +
                               failover_.to +
-                              ": the copier's consumer needs isolation.level=read_committed");
+                              ": MirrorMaker's consumer needs isolation.level=read_committed");
   }
 
   // Returns whether the old site had promised to keep the record when its client left.

@@ -103,7 +103,7 @@ Failover::Reason FailoverReasons::of_twice(const std::string& group, const Topic
     return {0, "it had not committed them: auto.commit.interval.ms", "auto.commit.interval.ms"};
   if (setup_.mirrors.empty()) return {0, "its offset in " + to_ + " was before them"};
   if (offset >= offset_in(known.fetched, source))
-    return with_setting("the copier had not fetched its last commits",
+    return with_setting("MirrorMaker had not fetched its last commits",
                         "emit.checkpoints.interval.seconds");
   if (offset >= offset_in(known.synced, source))
     return with_setting("its newest translated offset had not been committed in " + to_,

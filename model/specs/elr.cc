@@ -270,7 +270,7 @@ void Elr::describe(const State& state, Fields& fields) const {
   }
   fields.add("leader", one_or_none_text(get(state.partition, kLeader)));
   fields.add("epoch", get(state.partition, kEpoch));
-  fields.add("in sync", members_text(get(state.partition, kIsr)));
+  fields.add("ISR", members_text(get(state.partition, kIsr)));
   fields.add("eligible", members_text(get(state.partition, kElr)));
   fields.add("high watermark", get(state.partition, kHw));
   fields.add("ever committed", log(state.history));

@@ -162,7 +162,7 @@ Cause ClusterCauses::of_replicas(const PartitionState& partition,
   const int32_t least = std::min(topic.min_in_sync, topic.replicas);
   if (needs_copies && std::ssize(decided.in_sync) < least)
     return {Cause::kTooFewInSync,
-            fmt::format("{} had only {} in sync, and min.insync.replicas is {}{}",
+            fmt::format("{} had only {} in its ISR, and min.insync.replicas is {}{}",
                         partition.name.to_string(), names(decided.in_sync), topic.min_in_sync,
                         least == topic.replicas ? ": all of its replicas" : ""),
             "min.insync.replicas", partition.decided_by};
@@ -303,10 +303,11 @@ Cause ClusterCauses::of_fetches(const Waits::Line& line, int64_t now_ns) const {
       now_ns - line.served_ns > 2 * kSecondNs ||
       setup_.clients.at(line.party->clients.front()).is_program)
     return {};
-  return {Cause::kRoundTrips,
-          "the reader's connections were limited by their round trips: each carries one fetch at a "
-          "time, with at most max.partition.fetch.bytes for each partition",
-          "max.partition.fetch.bytes"};
+  return {
+      Cause::kRoundTrips,
+      "the consumer's connections were limited by their round trips: each carries one fetch at a "
+      "time, with at most max.partition.fetch.bytes for each partition",
+      "max.partition.fetch.bytes"};
 }
 
 Cause ClusterCauses::root_of(Cause cause, const PartitionState* partition) const {

@@ -27,7 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"dead-member", "dead consumer"},
     {"open-transaction", "open transaction"},
     {"slow-reader", "slow consumer"},
-    {"replaced-leader", "reader stays with a replaced leader"},
+    {"replaced-leader", "consumer stays with a replaced leader"},
     {"client-waits", "client waits"},
     {"catch-up", "leader waits for a returning follower"},
     {"bottleneck", "full resource"},
@@ -48,7 +48,7 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"unclean-election", "unclean leader election"},
     {"single-copy", "ack with one in-sync replica"},
     {"not-flushed", "ack before fsync"},
-    {"copies-lost", "all copies destroyed"},
+    {"copies-lost", "all replicas destroyed"},
     {"retried", "retry without idempotence"},
     {"at-least-once", "stream repeats its inputs"},
     {"retention", "retention"},
@@ -58,10 +58,10 @@ constexpr std::pair<std::string_view, std::string_view> kCauseNames[] = {
     {"offsets-lost", "committed offsets lost"},
     {"early-commit", "commit before the work"},
     {"uncommitted", "work without a commit"},
-    {"given-up", "delivery limit of a queue"},
+    {"given-up", "delivery limit of a share group"},
     {"expired", "producer gives up"},
     {"application", "behaviour of the application"},
-    {"broken-promise", "broken promise"},
+    {"broken-promise", "violated guarantee"},
 };
 static_assert(std::size(kCauseNames) == Cause::kKinds);
 

@@ -504,14 +504,15 @@ void StallFinder::on(const Moment& moment, const history::ShareEnded& event) {
   const bool is_held = std::ranges::any_of(line->party->clients, [&](int32_t node) {
     return holds_.contains(node) && now_ns_ - holds_[node].worked_ns >= lock_ns - kSecondNs;
   });
-  spans.insert(is_held ? spans.begin() : spans.end(),
-               {now_ns_ - lock_ns,
-                now_ns_,
-                lock_ns,
-                {Cause::kDeadMember,
-                 fmt::format("a worker did not finish its records, and kept them for {} ({})",
-                             kSetting, length_text(lock_ns)),
-                 kSetting, moment.header.id}});
+  spans.insert(
+      is_held ? spans.begin() : spans.end(),
+      {now_ns_ - lock_ns,
+       now_ns_,
+       lock_ns,
+       {Cause::kDeadMember,
+        fmt::format("a share consumer did not finish its records, and kept them for {} ({})",
+                    kSetting, length_text(lock_ns)),
+        kSetting, moment.header.id}});
 }
 
 void StallFinder::on(const Moment& moment, const history::ShareReceived& event) {
@@ -526,7 +527,7 @@ void StallFinder::on(const Moment& moment, const history::ShareReceived& event) 
        now_ns_,
        age_ns,
        {Cause::kDeadMember,
-        "the records had been delivered before, and no worker had finished them",
+        "the records had been delivered before, and no share consumer had finished them",
         {},
         moment.header.id}});
 }

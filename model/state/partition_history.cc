@@ -18,8 +18,7 @@ LossJudgement judge_loss(const LossCauses& causes, Offset offset, const Slot& sl
             "the disk was damaged or lost, and no other replica had a copy (replication.factor)",
             kCopiesLost, "replication.factor"};
   if (causes.election != 0)
-    return {true,
-            "a replica was elected that was not in sync (unclean.leader.election.enable=true)",
+    return {true, "a leader was elected from outside the ISR (unclean.leader.election.enable=true)",
             kUncleanElection, "unclean.leader.election.enable", causes.election};
   const bool are_copies_lost = causes.copies_lost || causes.unclean_election;
   if (slot.is_only_leaders && (!are_copies_lost || slot.is_single_copy))

@@ -28,7 +28,7 @@ constexpr std::array kTable = {
                 kTakesTimesAndFiles | kTakesDisk,
                 "Sectors cannot be read until they are written again."},
     FaultTraits{kBitRot, "bit_rot", kDisk, kUntilHit, Harm::kAny, kTakesTimesAndFiles | kTakesDisk,
-                "Bits on the platter flip."},
+                "Bits on the disk flip."},
     FaultTraits{kMisdirectedWrite, "misdirected_write", kDisk, kUntilHit, Harm::kAny,
                 kTakesTimesAndFiles | kTakesDisk, "A write lands in the wrong sector."},
     FaultTraits{kDiskFull, "disk_full", kDisk, kForTime, Harm::kNone,
@@ -75,7 +75,7 @@ constexpr std::array kTable = {
                 "The device is slower. Writers wait for it as soon as too many pages are dirty."},
     FaultTraits{kLostWrite, "lost_write", kDisk, kUntilHit, Harm::kAny,
                 kTakesTimesAndFiles | kTakesDisk,
-                "A write never reaches the platter, although fsync reports success."},
+                "A write never reaches the disk, although fsync reports success."},
     FaultTraits{
         kDiskDeath, "disk_death", kDisk, kUntilStart, Harm::kAny, kTakesRestartAfter | kTakesDisk,
         "One disk of a broker fails for good; later it is replaced by an empty one, and the "
@@ -87,7 +87,7 @@ constexpr std::array kTable = {
         "but new connections work. So a request may arrive after its retry."},
     FaultTraits{kThreadPause, "thread_pause", kProcess, kForTime, Harm::kNone, kTakesFor,
                 "One thread of a real broker or an application is held at a system call that the "
-                "seed draws, while its other threads run."},
+                "seed chooses, while its other threads run."},
 };
 
 constexpr bool is_in_order() {

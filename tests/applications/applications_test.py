@@ -82,7 +82,7 @@ class Application(unittest.TestCase):
 @unittest.skipUnless(CLIENT == "kafka-python", "the manual has it with kafka-python")
 class Readme(unittest.TestCase):
     def test_its_program_of_a_newcomer_loses_what_it_says(self) -> None:
-        story = re.search(r"`orders.py`:\n\n((?:    .*\n|\n)+)[^`]+?\n    build/bin/faultline (run my.json --app .+)\n\n```text\n((?s:.+?))```",
+        story = re.search(r"`orders.py`:\n\n((?:    .*\n|\n)+)[^`]+?\n    faultline (run my.json --app .+)\n\n```text\n((?s:.+?))```",
                           (HERE.parents[1] / "docs/applications.md").read_text(encoding="utf-8"))
         assert story
         program, command_line, output = (textwrap.dedent(each) for each in story.groups())
@@ -94,7 +94,7 @@ class Readme(unittest.TestCase):
                                       env={**os.environ, "PATH": path}).stdout
         # The number of lost records depends on the versions of all programs. So does the stall, which conda-forge's Python does not have.
         if pathlib.Path(sys.base_prefix) == HERE.parents[1] / "build/conda":
-            output, told = (re.sub(r"(?s)STALLED.*?PROMISES", "PROMISES", each) for each in (output, told))
+            output, told = (re.sub(r"(?s)STALLED.*?RESULT", "RESULT", each) for each in (output, told))
         self.assertIn(re.sub(r"[\d,.]+", "N", output), re.sub(r"[\d,.]+", "N", textwrap.dedent(told)))
 
 

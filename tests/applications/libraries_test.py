@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: real libraries play a scenario's clients, the wire shows what their drivers experience, and the table of settings is true.
+"""Goal: real libraries run a scenario's clients, the wire shows what their drivers experience, and the table of settings is true.
 Method: small runs outside the checkout, compared by witness.py; the defaults of the installed libraries.
 
 Usage: libraries_test.py FAULTLINE CLIENTS_DIRECTORY CLASS
@@ -140,7 +140,7 @@ class Options(Case):
                 ("librdkafka", {"producer": {"config": {"plugin.library.paths": "mine"}}}, "do not load other code"),
                 ("librdkafka", {"consumer": {"config": {"fetch.max.wait.ms": 9}}}, "its name in librdkafka is fetch.wait.max.ms"),
                 ("kafka-python", {"consumer": {"config": {"group.protocol": "consumer"}}}, "only the classic protocol"),
-                ("librdkafka", {"consumer": {"type": "share-consumer"}}, 'no driver plays "billing1"')):
+                ("librdkafka", {"consumer": {"type": "share-consumer"}}, 'no driver runs "billing1"')):
             code, text = self.call("run", short(**clients), "--clients", library)
             self.assertEqual(64, code, text)
             self.assertIn(words, text)

@@ -54,7 +54,7 @@ class Member:
 
 
 def wait_shared(members: list[Member], what: str) -> None:
-    """Waits until every partition has one reader and every member has a partition."""
+    """Waits until every partition has one consumer and every member has a partition."""
     began = time.monotonic()
     while True:
         owned = sorted(partition for member in members for partition in member.owned)

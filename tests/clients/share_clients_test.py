@@ -46,7 +46,7 @@ class ShareClients(unittest.TestCase):
                                   check=False)
             found = re.fullmatch(r"finished 90, rejected 10, released 10, delivered again (\d+), twice 0\n", done.stdout)
             assert found, done.stdout + done.stderr
-            self.assertGreater(int(found[1]), 10, "the released ones, and those of the worker that was killed")
+            self.assertGreater(int(found[1]), 10, "the released ones, and those of the share consumer that was killed")
 
     def test_librdkafka(self) -> None:
         self.work_off(sys.executable, str(HERE / "share_worker.py"))

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Share groups (KIP-932) with Kafka's own client and tools.
 
-Goal: two workers finish the records of one partition, also those of a worker that dies, each once. Kafka's tools show and reset the group.
+Goal: two workers finish the records of one partition, also those of a share consumer that dies, each once. Kafka's tools show and reset the group.
 Method: KafkaShareConsumer on a broker of ours.
 """
 from __future__ import annotations
@@ -46,7 +46,7 @@ class ShareGroups(unittest.TestCase):
             said = java(str(HERE / "share_groups" / "Workers.java"), address, "orders", str(RECORDS))
             found = re.fullmatch(r"finished 90, rejected 10, redelivered (\d+), twice 0\n", said)
             assert found, said
-            self.assertGreater(int(found[1]), 0, "the records of the worker that died")
+            self.assertGreater(int(found[1]), 0, "the records of the share consumer that died")
             tool = ("org.apache.kafka.tools.consumer.group.ShareGroupCommand", *server, "--group", "shop")
             self.assertRegex(java(*tool, "--describe"), rf"shop\s+orders\s+0\s+{RECORDS}\b")
             java(*tool, "--reset-offsets", "--to-earliest", "--topic", "orders", "--execute")

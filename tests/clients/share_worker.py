@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A worker of a queue with librdkafka: share_worker.py BOOTSTRAP RECORDS. It finishes so many orders, rejects those that end with
+"""A worker of a share group with librdkafka: share_worker.py BOOTSTRAP RECORDS. It finishes so many orders, rejects those that end with
 9, releases those that end with 5 once, and prints what it did. With 0 it takes records, prints "holding", and does nothing more."""
 import sys
 import time

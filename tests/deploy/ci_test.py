@@ -132,6 +132,11 @@ class Stages(Repository):
                               env={"PATH": os.environ["PATH"], "HOME": str(self.tree), "FAULTLINE_PACKAGES": "none"})
         self.assertRegex(done.stderr, r"\.ci/run wheel .* pip sanitize repetitions determinism-wasm clients beside-kafka\n.*nothing was released\n$")
 
+    def test_dev_refuses_a_tag_that_is_not_the_version(self):
+        done = subprocess.run([ROOT / "dev", "assets", "v0.0.1"], capture_output=True, text=True, check=False)
+        self.assertEqual(1, done.returncode)
+        self.assertRegex(done.stderr, r"the tag is v0\.0\.1, but the version is \d+\.\d+\.\d+;")
+
     def test_each_turn_of_the_project_has_paths_that_exist(self):
         stages = (ROOT / ".ci/stages").read_text(encoding="utf-8")
         paths = dict(re.findall(r"(?m)^(\S+) +\d+ .*\n  paths: (.*)", stages))

@@ -59,11 +59,19 @@ def wheel(folder: pathlib.Path) -> None:
     name = in_readme(r"pip install (docs/\S+\.whl)")
     with_pip(folder, ROOT / name, r"(?s)POWER LOSS.*LOST +[\d,]+ of")
     release = run(ROOT, "git", "log", "-1", "--format=%h", "--diff-filter=A", "--", name)
-    if not release:  # ./dev release has not committed it yet
+    if not release:  # it has not been committed yet
         return
     print(f"{name} is {run(ROOT, 'git', 'rev-list', '--count', f'{release}..')} commits old")
     if changed := run(ROOT, "git", "diff", "--name-only", release, "--", *RELEASED_FILES):
         sys.exit(f"these files have changed without a new version; use ./dev release:\n{changed}")
+
+
+def assets(folder: pathlib.Path) -> None:
+    """Tries the two wheels that `./dev assets` has built."""
+    native, portable = (next((ROOT / "build/release").glob(pattern)) for pattern in ("*linux*.whl", "*-any.whl"))
+    for each in (native, portable):
+        (folder / each.stem).mkdir()
+        with_pip(folder / each.stem, each, current_demo())
 
 
 def cmake(folder: pathlib.Path) -> None:
@@ -87,6 +95,7 @@ def conda_forge(folder: pathlib.Path) -> None:
 
 ROUTES: dict[str, Callable[[pathlib.Path], None]] = {
     "wheel": wheel,
+    "assets": assets,
     "pip": lambda folder: with_pip(folder, ROOT, current_demo()),
     "git": lambda folder: with_pip(folder, f"git+{ROOT.as_uri()}", current_demo()),
     "cmake": cmake,

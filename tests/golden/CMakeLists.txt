@@ -20,7 +20,7 @@ set(reference "${docs}/commands.md" "${docs}/scenario-keys.md" "${docs}/words.md
 faultline_golden_test(reference ${check} ${reference})
 file(GLOB pages CONFIGURE_DEPENDS "${docs}/*.md")
 list(REMOVE_ITEM pages ${reference} "${docs}/README.md")
-foreach(page IN LISTS pages ITEMS "${PROJECT_SOURCE_DIR}/README.md" "${docs}/images/three-brokers.svg")
+foreach(page IN LISTS pages ITEMS "${PROJECT_SOURCE_DIR}/README.md" "${docs}/images/three-brokers.svg" "${docs}/images/charts.svg")
   cmake_path(GET page STEM LAST_ONLY name)
   faultline_golden_test(page.${name} ${check} "${page}")
 endforeach()

@@ -40,8 +40,8 @@ def current(name: str, options: argparse.Namespace) -> str:
     """Returns what the file should contain."""
     if name in reference.PAGES:
         return reference.page(str(options.faultline), name)
-    if name == figures.PICTURE:
-        return figures.picture(options.faultline)
+    if name in figures.PICTURES:
+        return figures.PICTURES[name](options.faultline)
 
     def run(commands: list[str], is_quoted: bool) -> str | None:
         if not is_quoted:
@@ -84,10 +84,10 @@ def main() -> int:
     modes.add_argument("--check", action="store_true", help="write nothing, and fail if a page is outdated; runs no real programs")
     modes.add_argument("--full", action="store_true", help=f"also measure the slow tables of {', '.join(SLOW_TABLES | figures.SLOW)}")
     options = parser.parse_intermixed_args()
-    known = ["README.md", figures.PICTURE, *(f"docs/{path.name}" for path in sorted(ROOT.glob("docs/*.md")))]
+    known = ["README.md", *figures.PICTURES, *(f"docs/{path.name}" for path in sorted(ROOT.glob("docs/*.md")))]
     names = [os.path.relpath(ROOT / page, ROOT) for page in options.pages] or known
     if unknown := [name for name in names if name not in known]:
-        parser.error(f"{unknown[0]}: there is no such page; expected README.md, {figures.PICTURE} or a page in docs/")
+        parser.error(f"{unknown[0]}: there is no such page; expected README.md, or a page or picture in docs/")
     failed = []
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         for quotes_others in (False, True):

@@ -23,7 +23,7 @@ VERDICTS = (0, 1, 2, 3)  # held, violated, unknown, two runs differ: a page may 
 
 def commands(page: str) -> list[str]:
     """Returns the commands of `faultline`, except those that run Apache Kafka, which may not be installed."""
-    found = re.findall(r"^    build/bin/faultline (.+?)(?:  +#.*| #.*)?$", page, re.MULTILINE)
+    found = re.findall(r"^    (?:build/bin/)?faultline (.+?)(?:  +#.*| #.*)?$", page, re.MULTILINE)
     return [command for command in found if "--brokers" not in command and "mirrored-sites" not in command]
 
 

@@ -22,10 +22,11 @@ class Readme(unittest.TestCase):
         self.assertIn(f"LOST      {draw.play(FAULTLINE).result[0][1]}", re.findall(r"LOST .*", read("README.md")),
                       "./dev docs README.md runs Apache Kafka again; if its loss still differs, edit the sentence below it")
 
-    def test_each_question_has_an_output_that_is_rewritten(self):
-        for question in re.findall(r"(?ms)^## [^\n]*\?$(.*?)(?=^## )", read("README.md")):
-            self.assertIn("```text", question)
-            self.assertNotRegex(question, r"(?m)^    ([A-Z\d]|  because)")
+    def test_each_purpose_has_an_output_that_is_rewritten(self):
+        for title in ("Plan and review a cluster", "Reproduce a failure", "Learn"):
+            section, = re.findall(rf"(?ms)^## {title}$(.*?)(?=^## )", read("README.md"))
+            self.assertIn("```text", section)
+            self.assertNotRegex(section, r"(?m)^    ([A-Z\d]|  because)")
 
     def test_the_manual_lists_every_page(self):
         pages = [path.name for path in ROOT.glob("docs/*.md") if path.name != "README.md"]

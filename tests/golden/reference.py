@@ -13,7 +13,7 @@ NOTICE = "<!-- Generated: ./dev docs -->"
 KEY_ROW = re.compile(r"(.{44}\S*) (.{20}\S*) (.{19} |.{20}.*?(?= [A-Z(])) (.*)")
 NAMED_ROW = re.compile(r"^  ([\w-]+) +(.+)$", re.MULTILINE)
 # Keys whose values are listed in another place.
-LISTED_IN = {"properties": "words.md#promises", "expect.violated": "words.md#promises", "rules_off": "#rules_on",
+LISTED_IN = {"properties": "words.md#guarantees", "expect.violated": "words.md#guarantees", "rules_off": "#rules_on",
              "operations[].config": "#topics", "faults.random.budget": "#faults"}
 PLANNED, DRAWN = "faults.timeline[].", "faults.random.budget.KIND."
 
@@ -91,7 +91,7 @@ def keys(program: str) -> Iterator[str]:
 
 
 def words(program: str) -> Iterator[str]:
-    yield "`faultline help words` prints these lists. See also [the verdict and the account](runs.md#the-output-of-a-run), and [the proof of each cause](outages.md#causes)."
+    yield "`faultline help words` prints these lists. See also [the output of a run](runs.md#the-output-of-a-run), and [the proof of each cause](outages.md#causes)."
     causes = dict(re.findall(r"(?m)^\| `([a-z-]+)` \| (.+) \|$", (DOCS / "outages.md").read_text(encoding="utf-8")))
     for section in output(program, "help", "words").split("\n\n"):
         title, *rows = section.splitlines()

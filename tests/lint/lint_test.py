@@ -231,6 +231,12 @@ class English(RuleTest):
                            ("a.h", "// The log. Whoever leads has it.\n"), ("a.md", "The so-manieth offset is given out again.\n")):
             self.catches(english, path, text)
 
+    def test_catches_words_for_which_kafka_has_its_own(self):
+        self.catches(english, "model/a.cc", 'int a;\nprint("b1 left the in-sync set");\n', "ISR")
+        self.catches(english, "docs/a.md", "The network card is full.\n", "network interface")
+        self.accepts(english, "model/a.cc", '// The "platter" of a disk.\nint platter;\n')
+        self.accepts(english, "docs/a.md", "Set `platter`.\n")
+
     def test_accepts_questions_quotations_and_code(self):
         for path, text in (("a.cc", "// Who leads the partition\n// after that?\n"), ("a.md", "Who lost records? See `anew`.\n\n    begun anew\n"),
                            ("a.cc", 'print("anew");\n')):

@@ -10,7 +10,7 @@ KINDS = ('"kind":"client.', '"kind":"group.', '"kind":"app.record_processed', '"
 
 
 def recount(lines, is_compacted=False, clients=None):
-    """Returns the least and the greatest count of each kind. They differ by the records that the last reader could not look for.
+    """Returns the least and the greatest count of each kind. They differ by the records that the last consumer could not look for.
     With the `clients` of the canonical scenario, it also counts what readers have finished, and gives lower bounds of two ages."""
     events = [json.loads(line) for line in lines if any(kind in line[:160] for kind in KINDS)]
     sends, transactions, inputs, bounds, begun = {}, {}, {}, {}, set()

@@ -90,7 +90,7 @@ class Reads:
 def recount_reads(events, clients, stored, doubtful):
     """Returns the least and the greatest count of each kind, and two ages in ms: the greatest of a finished record, and the longest that a
     record waited for its first fetch by a reader that had begun. `stored` maps (partition, offset, digest) of each acked and committed
-    record that the last reader found to the time of its ack. `doubtful` lists the partitions of all other records that may have existed."""
+    record that the last consumer found to the time of its ack. `doubtful` lists the partitions of all other records that may have existed."""
     reads = Reads(events, clients)
     sure, possible, age, wait = collections.Counter(), collections.Counter(), 0, 0
     by_place = collections.defaultdict(list)

@@ -45,8 +45,9 @@ Result<void> set_config(std::string_view text, server::BrokerConfig& config) {
   const std::string name(text.substr(0, text.find('=')));
   const metadata::ConfigDef* def = metadata::find_config(metadata::broker_config_defs(), name);
   if (def == nullptr || name.size() == text.size())
-    return fail(ErrorCode::kInvalidArgument,
-                name + " is not a setting of this broker, which runs alone and without a login");
+    return fail(
+        ErrorCode::kInvalidArgument,
+        name + " is not a setting of this broker, which runs alone and without authentication");
   TRY_ASSIGN(config.configs[name], metadata::check_config(*def, text.substr(name.size() + 1)));
   return {};
 }

@@ -146,7 +146,7 @@ Result<Deployment> strimzi_cluster(Sources& sources, const Tree& kafka,
     TRY(add_pool(sources, zookeeper,
                  {.name = "zookeeper", .is_broker = false, .votes = true, .rack = rack},
                  deployment));
-    deployment.assumed.emplace_back("a KRaft controller stands for each node of ZooKeeper");
+    deployment.assumed.emplace_back("a KRaft controller models each node of ZooKeeper");
   }
   return deployment;
 }
@@ -187,7 +187,7 @@ Result<Deployment> confluent_cluster(Sources& sources, const Tree& kafka) {
       {.name = quorum.at("metadata.name").text(), .is_broker = false, .votes = true, .rack = rack},
       deployment));
   if (kraft.empty())
-    deployment.assumed.emplace_back("a KRaft controller stands for each node of ZooKeeper");
+    deployment.assumed.emplace_back("a KRaft controller models each node of ZooKeeper");
   return deployment;
 }
 

@@ -508,7 +508,7 @@ void add_zookeeper(Deployment& deployment, int count, const Value& rack) {
   add_nodes(deployment, {.name = "zookeeper", .is_broker = false, .votes = true, .rack = rack},
             count);
   deployment.assumed.emplace_back(
-      "a KRaft controller with a durable disk stands for each node of ZooKeeper");
+      "a KRaft controller with a durable disk models each node of ZooKeeper");
 }
 
 void read_all(Sources& sources) {

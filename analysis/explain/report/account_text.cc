@@ -16,19 +16,20 @@ constexpr size_t kClientsListedMax = 12;  // of one type
 constexpr size_t kWorstShown = 3;
 
 std::string silence_text(const check::Silence& silence) {
-  if (silence.length_ns <= 0) return "never silent";
-  return fmt::format("{} {}, from {}", silence.is_age ? "longest delay" : "longest silence",
+  if (silence.length_ns <= 0) return "never stalled";
+  return fmt::format("{} {}, from {}", silence.is_age ? "longest delay" : "longest stall",
                      duration_text(silence.length_ns), seconds_text(silence.from_ns));
 }
 
 std::string producer_line(const check::ClientAccount& client) {
   std::string text = fmt::format("{} sent, {} acked", grouped(client.sent), grouped(client.acked));
   for (const auto& [error, count] : client.refused)
-    text += fmt::format(", {} refused ({})", grouped(count), error);
+    text += fmt::format(", {} failed ({})", grouped(count), error);
   if (client.unsent > 0) text += fmt::format(", {} unsent", grouped(client.unsent));
-  if (client.in_doubt > 0) text += fmt::format(", {} in doubt", grouped(client.in_doubt));
+  if (client.in_doubt > 0)
+    text += fmt::format(", {} with an unknown outcome", grouped(client.in_doubt));
   text += fmt::format(", {} lost", grouped(client.lost));
-  if (client.doubled > 0) text += fmt::format(", {} doubled", grouped(client.doubled));
+  if (client.doubled > 0) text += fmt::format(", {} duplicated", grouped(client.doubled));
   if (client.processed_twice > 0 && client.intakes.empty())
     text += fmt::format(", {} inputs processed twice", grouped(client.processed_twice));
   if (client.aborted_but_read > 0)
@@ -53,7 +54,7 @@ std::string consumer_line(const check::ClientAccount& client) {
       fmt::format("{} read, {} skipped", grouped(client.read), grouped(client.balance.skipped()));
   if (const uint64_t left = client.balance.missed() - client.balance.skipped(); left > 0)
     text += fmt::format(", {} not finished", grouped(left));
-  if (client.read_again > 0) text += fmt::format(", {} read again", grouped(client.read_again));
+  if (client.read_again > 0) text += fmt::format(", {} reprocessed", grouped(client.read_again));
   return text + fmt::format("; lag at most {}", grouped(client.lag_max));
 }
 
@@ -80,13 +81,13 @@ std::string partition_text(const check::ClientAccount& client) {
   std::string text;
   for (const auto& [order, topic] : silent | std::views::take(kWorstShown)) {
     const check::PartitionSilence& longest = client.partition_silences.at(topic);
-    text += fmt::format("; {}-{} silent for {}, from {}", topic, longest.partition,
+    text += fmt::format("; {}-{} stalled for {}, from {}", topic, longest.partition,
                         duration_text(longest.silence.length_ns),
                         seconds_text(longest.silence.from_ns));
   }
   if (silent.size() > kWorstShown)
     text +=
-        fmt::format("; silent partitions in {} more topics", grouped(silent.size() - kWorstShown));
+        fmt::format("; stalled partitions in {} more topics", grouped(silent.size() - kWorstShown));
   return text;
 }
 

@@ -298,7 +298,7 @@ std::string charts_page(const std::string& title, const std::vector<ChartedRun>&
         fmt::format("<section>{}<h1>{}</h1></section>", name, html_text(worst_effect(*run.report)));
     sides += fmt::format("<section>{}<table>", name);
     for (const OutcomeLine& line : outcome_with_rules(*run.report))
-      sides += fmt::format(R"(<tr><th>{}<td class="{}">{})", line.label, to_string(line.mood),
+      sides += fmt::format(R"(<tr><th>{}<td class="{}">{})", line.title(), to_string(line.mood),
                            html_text(line.text));
     sides += "</table></section>";
   }

@@ -281,17 +281,18 @@ Json story_json(const PageInput& input) {
 Json about_json(const PageInput& input) {
   const sim::RunInfo& info = input.run.info;
   const check::CheckReport& report = input.report;
-  Json json = {{"name", input.name},
-               {"verdict", std::string(to_string(report.verdict))},
-               {"outcome", Json::parse(outcome_json(outcome_with_rules(report)), nullptr, false)},
-               {"seed", std::to_string(info.seed)},
-               {"fingerprint", info.fingerprint.to_string()},
-               {"build", info.build},
-               {"replay", input.replay},
-               {"scenario", info.scenario}};
+  Json json = {
+      {"name", input.name},
+      {"verdict", std::string(to_string(report.verdict))},
+      {"outcome", Json::parse(outcome_json(titled(outcome_with_rules(report))), nullptr, false)},
+      {"seed", std::to_string(info.seed)},
+      {"fingerprint", info.fingerprint.to_string()},
+      {"build", info.build},
+      {"replay", input.replay},
+      {"scenario", info.scenario}};
   json["counts"] = {
       {"sent", report.sends},        {"acked", report.acked},
-      {"failed", report.failed},     {"in doubt", report.unknown},
+      {"failed", report.failed},     {"outcome unknown", report.unknown},
       {"read", report.records_read}, {"lost with permission", report.records_lost_permitted}};
   json["account"] = Json::array();
   for (const check::ClientAccount& client : summed(report.account))

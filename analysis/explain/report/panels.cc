@@ -135,9 +135,12 @@ std::vector<Panel> panels_of(const check::CheckReport& report) {
   if (has_any(timeline, &Timeline::Step::offline))
     add_total(panels[3], timeline, &Timeline::Step::offline, "offline", "harm");
   constexpr std::pair<std::string_view, Measure> kResources[] = {
-      {"network card, in", Measure::kCardIn}, {"network card, out", Measure::kCardOut},
-      {"busiest link", Measure::kLink},       {"disk busy", Measure::kDisk},
-      {"disk space", Measure::kSpace},        {"processor", Measure::kProcessor}};
+      {"network interface, in", Measure::kCardIn},
+      {"network interface, out", Measure::kCardOut},
+      {"busiest link", Measure::kLink},
+      {"disk busy", Measure::kDisk},
+      {"disk space", Measure::kSpace},
+      {"CPU", Measure::kProcessor}};
   for (const auto& [title, measure] : kResources)
     add_series(panels.emplace_back(Panel{title, Unit::kShare}), report, measure);
   std::vector<Panel*> of_brokers;

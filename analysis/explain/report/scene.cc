@@ -69,7 +69,7 @@ class LaneMaker {
     for (const int32_t node : brokers_) {
       add(scene, {"broker", names_[node], node});
       add(scene, {"cache", names_[node] + " page cache", node});
-      add(scene, {"platter", names_[node] + " platter", node});
+      add(scene, {"platter", names_[node] + " stored data", node});
     }
   }
 

@@ -156,9 +156,9 @@ class LiveStory::Narrator {
     const std::string name = fmt::format("{}-{}", now.topic, now.partition);
     const PartitionDecided& before = records_.cluster().at(now).decided_before;
     if (before.topic.empty() || before.in_sync == now.in_sync) return;
-    std::string words = "in sync";
+    std::string words = "ISR";
     for (const int32_t node : now.in_sync) words += " " + names_[node];
-    if (now.in_sync.empty()) words = "no replica in sync";
+    if (now.in_sync.empty()) words = "empty ISR";
     list_storage(kDetail, words + ": ", name);
   }
 
@@ -185,7 +185,7 @@ class LiveStory::Narrator {
     StoryLine& told = line();
     if (lost_bytes_ == 0)
       told.storage = is_power_loss ? "no unsynced data was lost" : "the page cache survives";
-    told.clients = grouped(acked_) + (is_cluster() ? " acked so far" : " acked; silence");
+    told.clients = grouped(acked_) + (is_cluster() ? " acked so far" : " acked; stall");
   }
 
   void on(const NodeStopped& stopped) {

@@ -59,7 +59,7 @@ std::string summary_page(const std::string& name, const check::CheckReport& repo
     clients.emplace_back(client.name, account_line(client));
   return charts_page(
       name, {{"", &report}},
-      section_html("Broken promises", broken) + section_html("Faults", fault_rows(report)) +
+      section_html("Violated guarantees", broken) + section_html("Faults", fault_rows(report)) +
           section_html("Clients", clients) + section_html("The longest stalls", stalls) +
           "<p>This summary does not show single events. For every client and stall: <code>" +
           html_text(replay) + " --json</code>");

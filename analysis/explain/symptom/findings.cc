@@ -245,10 +245,11 @@ Result<why::ExplainOptions> to_explain(const sim::RunFile& run, const Symptom& s
   options.finding =
       worst_case(run, scenarios::played_by(run.info.seed, scenario), report, symptom, all.front());
   if (!options.finding && symptom.word == Word::kSkipped)
-    return fail(ErrorCode::kNotFound,
-                fmt::format("{} has skipped {} records, but no jump of its position was found; a "
-                            "queue skips the records that retention or delete-records has deleted",
-                            all.front().who, all.front().count));
+    return fail(
+        ErrorCode::kNotFound,
+        fmt::format("{} has skipped {} records, but no jump of its position was found; a "
+                    "share group skips the records that retention or delete-records has deleted",
+                    all.front().who, all.front().count));
   options.symptom = fmt::format(
       "{}: {}", symptom.kind != nullptr ? symptom.kind->symptom : to_string(symptom.word),
       to_text(symptom, all.front()));

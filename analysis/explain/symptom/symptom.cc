@@ -172,6 +172,7 @@ Result<Symptom> parse(std::string_view text) {
   std::string expected = all_words();
   for (const check::HarmKind& kind : check::kHarmKinds) {
     if (name == plain_word(kind.label) || name == plain_word(kind.key)) name = kind.symptom;
+    if (name == plain_word(check::title_of(kind.label))) name = kind.symptom;
     if (is_word(kind.symptom)) continue;
     expected += fmt::format(", {}", kind.symptom);
     if (name == kind.symptom) symptom.kind = &kind;

@@ -274,7 +274,7 @@ std::string_view Chain::ack_words(const BrokerAcked& acked) const {
   if (cause_ == Cause::kNotFlushed) return ", which promises no fsync (flush.messages)";
   if (cause_ != Cause::kUnexplained && cause_ != Cause::kBrokenPromise) return "";
   if (is_of_symptom_) return "";
-  return acked.promises_flush ? ", which promises that it is on the platter"
+  return acked.promises_flush ? ", which promises that it is on the disk"
                               : ", which promises no fsync";
 }
 
@@ -308,7 +308,7 @@ std::optional<Chain::Words> Chain::tell_send(uint64_t index) {
   const int64_t send_id = failed ? failed->send_id : unknown->send_id;
   if (!sends_.contains({node, send_id})) return std::nullopt;
   return Words{name(index),
-               fmt::format("gives up record {}{}: {}", send_id, failed ? "" : ", in doubt",
+               fmt::format("gives up record {}{}: {}", send_id, failed ? "" : ", outcome unknown",
                            failed ? failed->error : unknown->error),
                kTelling};
 }
@@ -403,7 +403,7 @@ bool Chain::mark_cause(EventId proof) {
   const auto step = std::find_if(steps_.rbegin(), steps_.rend(), is_meant);
   if (step == steps_.rend()) return false;
   if (cause_ == check::Cause::kCopiesLost)
-    step->what += "; no other copy is in sync (replication.factor)";
+    step->what += "; no other replica is in the ISR (replication.factor)";
   if (cause_ == check::Cause::kSingleCopy && proof == 0)
     step->what += "; one replica is enough (min.insync.replicas=1)";
   step->is_decision = true;

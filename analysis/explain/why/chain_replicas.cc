@@ -54,13 +54,14 @@ std::optional<Chain::Words> Chain::tell_replicas(uint64_t index) {
     if (cause_ == check::Cause::kUncleanElection && decided->is_unclean)
       return Words{
           "controllers",
-          fmt::format("elect {}, which is not in sync (unclean.leader.election.enable=true)",
+          fmt::format("elect {} from outside the ISR (unclean.leader.election.enable=true)",
                       events_.node_name(decided->leader)),
           kTelling};
     if (decided->in_sync == in_sync_) return std::nullopt;
     in_sync_ = decided->in_sync;
-    std::string what = "in sync from here on: " + names(in_sync_);
-    if (!decided->eligible.empty()) what += "; may also lead: " + names(decided->eligible);
+    std::string what = "ISR from here on: " + names(in_sync_);
+    if (!decided->eligible.empty())
+      what += "; eligible leader replicas (ELR): " + names(decided->eligible);
     return Words{"controllers", std::move(what), kTelling};
   }
   const auto moved = events_.as<WatermarkMoved>(index);

@@ -486,9 +486,9 @@ void remark_on_held(const check::CheckReport& report, Explanation& told) {
   }
   std::string refused;
   for (const auto& [error, count] : all.refused)
-    refused += fmt::format(", {} refused ({})", count, error);
-  told.remarks.push_back(fmt::format("{} records sent: {} acked{}, {} in doubt.", all.sent,
-                                     all.acked, refused, all.in_doubt));
+    refused += fmt::format(", {} failed ({})", count, error);
+  told.remarks.push_back(fmt::format("{} records sent: {} acked{}, {} with an unknown outcome.",
+                                     all.sent, all.acked, refused, all.in_doubt));
 }
 
 // Of permitted losses, prefers one with the cause of the most records.

@@ -128,8 +128,8 @@ class CauseFinder {
     if (copy.lost == committed_->batch)
       return fmt::format("{} {}. It had {}, but {}.", name, role, record, copy.lost_how);
     if (copy.joined_ns > committed_->time_ns)
-      return fmt::format("{} {}. It joined the in-sync replicas {}, but has never had {}.", name,
-                         role, at_time(copy.joined_ns), record);
+      return fmt::format("{} {}. It joined the ISR {}, but has never had {}.", name, role,
+                         at_time(copy.joined_ns), record);
     return fmt::format("{} {}. {} committed {} {}, and waited only for {}.", name, role,
                        events_.node_name(committed_->leader), record, at_time(committed_->time_ns),
                        names(committed_->in_sync));

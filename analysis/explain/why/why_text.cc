@@ -80,7 +80,7 @@ std::string disk_text(const Explanation& told, const TextOptions& options) {
   const auto row = [&](std::string_view a, std::string_view b, std::string_view c) {
     return wrap(fmt::format("  {:<{}}  | {:<{}} | {}", a, where, b, cache, c), options.columns);
   };
-  std::string text = row(told.disk_title, "page cache", "platter");
+  std::string text = row(told.disk_title, "page cache", "disk");
   for (const DiskLine& line : told.disk) text += row(line.where, line.cache, line.platter);
   return text;
 }
@@ -98,7 +98,7 @@ std::string outcome_text(const Explanation& told, const TextOptions& options) {
     if (!line.is_detail()) is_shown = shows_stalls || line.label != "STALLED";
     if (is_shown && (shows_stalls || !line.is_detail()) && !line.is_advice())
       text += wrap(fmt::format(fmt::runtime(line.is_detail() ? "  {:<7} {}" : "{:<9} {}"),
-                               line.label, line.text),
+                               line.title(), line.text),
                    options.columns, 10);
   }
   return text + wrap(fmt::format("RUN       {}  seed {}  fingerprint {}", told.scenario, told.seed,
@@ -125,16 +125,15 @@ std::string chances_text(const Explanation& told, const TextOptions& options) {
   const bool is_sudden = gain(rise) * 4 >= static_cast<int64_t>(after.played);
   if (!is_sudden)
     return wrap(
-        fmt::format("  likely    at no moment in particular: {} futures fail from the start",
+        fmt::format("  likely    at no moment in particular: {} continuations fail from the start",
                     share_text(told.chances.front())),
         options.columns);
-  return wrap(
-      fmt::format(
-          "  likely    from {} on: {} futures that begin then fail in the same way; from {}, only "
-          "{}",
-          time_text(told, after.time_ns), share_text(after), time_text(told, before.time_ns),
-          share_text(before)),
-      options.columns);
+  return wrap(fmt::format("  likely    from {} on: {} continuations that begin then fail in the "
+                          "same way; from {}, only "
+                          "{}",
+                          time_text(told, after.time_ns), share_text(after),
+                          time_text(told, before.time_ns), share_text(before)),
+              options.columns);
 }
 
 std::string labelled(std::string_view label, const std::string& text, size_t columns) {
@@ -177,9 +176,9 @@ std::string since_text(const Explanation& told, const TextOptions& options) {
   if (!told.since) return {};
   const BuildComparison& since = *told.since;
   const std::string_view outcome = since.steps.empty()           ? "takes the same steps"
-                                   : since.verdict == "held"     ? "breaks no promise"
-                                   : since.verdict == "violated" ? "breaks a promise"
-                                                                 : "tests no promise";
+                                   : since.verdict == "held"     ? "violates no guarantee"
+                                   : since.verdict == "violated" ? "violates a guarantee"
+                                                                 : "tests no guarantee";
   std::string text = labelled("since",
                               fmt::format("{}, which {} with this seed{}", since.program, outcome,
                                           since.has_messages ? "" : "; requests were not compared"),

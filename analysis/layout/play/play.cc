@@ -163,7 +163,7 @@ void judge_in_full(const scenarios::Scenario& scenario, PlayedFailure& failure) 
   failure.lost = report.harm().lost;
   if (failure.lost > 0) return;
   if (report.verdict == check::Verdict::kViolated)
-    failure.stopped_because = "a promise was broken; `faultline run` on its scenario names it";
+    failure.stopped_because = "a guarantee was violated; `faultline run` on its scenario names it";
   if (report.verdict == check::Verdict::kUnknown) failure.stopped_because = report.why_unknown;
 }
 

@@ -18,7 +18,7 @@ ControlNames names_of(Control control) {
     case Control::kKeep: return {"--keep", ""};
     case Control::kRacks: return {"--rack-of", "Racks or zones"};
     case Control::kRackRule: return {"--racks", ""};
-    case Control::kReplication: return {"--replication", "Copies of each partition"};
+    case Control::kReplication: return {"--replication", "Replication factor"};
     case Control::kMinInsync: return {"--min-insync", ""};
     case Control::kBalance: return {"--balance", ""};
     case Control::kReplicasMax: return {"--max-replicas", ""};

@@ -161,7 +161,7 @@ class Writer {
     };
     for (int64_t group = 1; group <= groups; ++group) add_group(fmt::format("app{}", group));
     if (!machine_.planned.is_tiered) return;
-    add("  # This group stands for the upload to tiered storage.\n");
+    add("  # This group models the upload to tiered storage.\n");
     add_group("upload");
   }
 

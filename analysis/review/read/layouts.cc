@@ -20,7 +20,7 @@ Result<Deployment> from_scenario(const File& file) {
   const scenarios::ParseOutcome parsed = scenarios::parse_scenario(file.text, file.path);
   if (!parsed.scenario.sites.empty())
     return mistake({.file = file.path},
-                   "`review` cannot take a scenario with two sites; `run` plays it");
+                   "`review` cannot take a scenario with two sites; `run` simulates it");
   if (!parsed.ok())
     return mistake({.file = file.path, .line = parsed.diagnostics.front().line},
                    "this scenario has mistakes; `faultline lint` lists them");

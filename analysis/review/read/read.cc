@@ -213,7 +213,7 @@ std::string library_assumed(const Deployment& deployment) {
     for (const check::Library& library : check::libraries())
       for (const check::Library::Setting& each : library.settings)
         if (each.name != each.meaning && client.config.contains(std::string(each.name)))
-          return fmt::format("{}, although {} has {} of {} (`run --clients {}` plays that)",
+          return fmt::format("{}, although {} has {} of {} (`run --clients {}` simulates that)",
                              assumed, client.file, each.name, library.id, library.id);
   return assumed;
 }
@@ -296,12 +296,12 @@ void note_unused(Sources& sources) {
     else if (line > 0)
       sources.unread(
           {.file = file.path, .line = line},
-          "this may describe brokers or topics, and no reader has used it (docs/review.md)");
+          "this may describe brokers or topics, and Faultline has not used it (docs/review.md)");
     else if (!used_lines[file.path].empty())
       continue;
     else if (file.is_named && !is_other)
       sources.unread({.file = file.path},
-                     "this file was named, but no reader has used it (docs/review.md)");
+                     "this file was named, but Faultline has not used it (docs/review.md)");
     else if (!file.is_named && !matches(file.text, "(?i)kafka"))
       continue;
     sources.reading.skipped.push_back(file.path);

@@ -183,7 +183,7 @@ std::vector<std::string> assumptions_of(const ServiceReview& review) {
     all.emplace_back("inputs are JSON objects with an id and an amount (--input)");
   for (const auto& [topic, samples] : review.service.samples)
     if (const size_t used = kEarlyInputs / review.around.fed.size(); samples.size() > used)
-      all.push_back(fmt::format("the first {} of {} samples stand for all", used, samples.size()));
+      all.push_back(fmt::format("the first {} of {} samples represent all", used, samples.size()));
   for (const ServiceRow& row : review.rows)
     if (row.runs > 1)
       all.push_back(fmt::format("{} shows the worst of {} runs, {}", row.id, row.runs, row.where));

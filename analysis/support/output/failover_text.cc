@@ -57,7 +57,7 @@ std::string return_text(const Failover& failover) {
     if (count > 0) text += (text.empty() ? "" : "; ") + number_of(count) + " " + what;
   };
   add(failover.returned, "of them reached " + failover.to + " after the faults had ended");
-  add(failover.sum_of(&Failover::Mover::read_returned), "of those were read again then");
+  add(failover.sum_of(&Failover::Mover::read_returned), "of those were reprocessed then");
   add(failover.gone, failover.gone == 1 ? "of them is gone for good" : "of them are gone for good");
   add(failover.rescued, fmt::format("copied records are now only in {}: {} came back without them",
                                     failover.to, failover.from));

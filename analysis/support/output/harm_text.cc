@@ -62,7 +62,7 @@ void add_unseen(const check::CheckReport& report, OutcomeLines& lines) {
   lines.push_back(
       {"UNSEEN",
        fmt::format("the waits {}of {} are lower bounds",
-                   has_own_program ? "and refused records " : "", check::list_text(clients)),
+                   has_own_program ? "and failed records " : "", check::list_text(clients)),
        Mood::kWarning});
   lines.push_back(
       {"because", fmt::format("a partition was unavailable for {}, and the wire does not show "

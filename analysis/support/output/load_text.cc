@@ -43,7 +43,7 @@ void add_bottlenecks(const check::Load& load, OutcomeLines& lines) {
 }
 
 OutcomeLine catch_up_line(const check::Load& load, const check::CatchUp& each) {
-  constexpr std::string_view kSince[] = {"it fell out of sync", "its return", "the reassignment"};
+  constexpr std::string_view kSince[] = {"it left the ISR", "its return", "the reassignment"};
   const std::string after = fmt::format("{}{} after {}", load.scale.is_on() ? "about " : "",
                                         length_text(each.length_ns), kSince[each.reason]);
   const std::string rate =
@@ -51,10 +51,10 @@ OutcomeLine catch_up_line(const check::Load& load, const check::CatchUp& each) {
   if (each.is_done && each.missing == 0)
     return {"CAUGHT UP", fmt::format("{} {}; it copied {}, {}/s on average", each.node, after,
                                      check::bytes_text(each.bytes), rate)};
-  std::string text = each.is_done
-                         ? fmt::format("{} was in sync {}, but only when the producers had stopped",
-                                       each.node, after)
-                         : fmt::format("{} was not in sync {}", each.node, after);
+  std::string text =
+      each.is_done ? fmt::format("{} was in the ISR {}, but only when the producers had stopped",
+                                 each.node, after)
+                   : fmt::format("{} was not in the ISR {}", each.node, after);
   if (each.missing > 0)
     text += fmt::format("; under load it still lacked {}, and {}", records_text(load, each.missing),
                         each.estimate_ns < 0 ? "was not gaining"
@@ -141,15 +141,15 @@ OutcomeLines load_lines(const check::CheckReport& report) {
 std::string scale_text(const check::Scale& scale) {
   const int64_t most = scale.most();
   std::string text =
-      fmt::format("1 byte stands for {}", grouped(static_cast<uint64_t>(scale.weight)));
+      fmt::format("1 simulated byte models {}", grouped(static_cast<uint64_t>(scale.weight)));
   if (most > 1) {
     std::vector<std::string> topics;
     for (const auto& [topic, own] : scale.topics)
       if (own == most) topics.push_back(topic);
-    text = fmt::format("1 record of {} stands for {}", check::list_text(topics),
+    text = fmt::format("1 record of {} models {}", check::list_text(topics),
                        grouped(static_cast<uint64_t>(most)));
   }
-  text += ", so counts and times are estimates. It cannot tell: latencies below a second";
+  text += ", so counts and times are estimates. Not simulated: latencies below a second";
   if (most > 1) text += "; harm to fewer records";
   for (const std::string& doubt : scale.doubts) text += "; " + doubt;
   return text;

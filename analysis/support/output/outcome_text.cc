@@ -15,7 +15,7 @@ namespace faultline::report {
 namespace {
 
 constexpr std::string_view kLost = "LOST";
-constexpr std::string_view kPromises = "PROMISES";
+constexpr std::string_view kResult = "PROMISES";
 
 std::string runs_text(uint64_t count) {
   return fmt::format("{} run{}", grouped(count), count == 1 ? "" : "s");
@@ -34,47 +34,89 @@ OutcomeLine lost_line(const check::CheckReport& report) {
   return {kLost, "none of " + acked, is_held ? Mood::kGood : Mood::kPlain};
 }
 
-// Returns the name of the most important broken promise, and how many others there are.
-std::string broken_text(const check::CheckReport& report) {
-  std::vector<check::Property> broken;
+// Names the most important violated guarantee, or the exceeded limits.
+std::string failure_text(const check::CheckReport& report) {
+  std::vector<check::Property> violated;
   for (const check::PropertyResult& result : report.properties)
-    if (result.verdict == check::Verdict::kViolated) broken.push_back(result.property);
-  if (broken.empty()) return "broken";
+    if (result.verdict == check::Verdict::kViolated) violated.push_back(result.property);
+  if (violated.empty()) return "failed";
   const auto first = std::ranges::min_element(
-      broken, {}, [](const check::Property& each) { return check::rank_of(each.id); });
-  if (first->id == "A2") return "broken: " + report.property("A2")->findings.front().observed;
-  const std::string text = fmt::format("broken: \"{}\"", first->name);
-  return broken.size() == 1 ? text : fmt::format("{} and {} more", text, broken.size() - 1);
+      violated, {}, [](const check::Property& each) { return check::rank_of(each.id); });
+  std::string text = fmt::format("the guarantee \"{}\" was violated", first->name);
+  if (first->id == "A1") text = "a program or its check did not end as expected";
+  if (first->id == "A2") text = report.property("A2")->findings.front().observed;
+  if (violated.size() > 1) text += fmt::format(", and {} more", violated.size() - 1);
+  return "failed: " + text;
 }
 
-OutcomeLine promises_line(const check::CheckReport& report) {
+// Explains why a run with harm has passed, and which limit would make it fail.
+std::string excuse_text(const check::CheckReport& report) {
+  const auto is_open = [&](std::string_view key) {
+    return std::ranges::count(report.limits, key, &check::MeasuredLimit::key) == 0;
+  };
+  const auto text = [](std::string_view reason, std::string_view key, std::string_view value) {
+    return fmt::format("{}; --set expect.{}={} makes it fail", reason, key, value);
+  };
+  const check::Harm harm = report.harm();
+  const check::HarmKind* worst = nullptr;
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (harm.*kind.count > 0 && is_open(kind.limit.key) &&
+        (worst == nullptr || kind.rank < worst->rank))
+      worst = &kind;
+  if (worst != nullptr && worst->count == &check::Harm::lost)
+    return text("these settings allow this loss", worst->limit.key, "0");
+  if (!report.stalls.empty() && (worst == nullptr || worst->is_mild())) {
+    const check::Stall& stall = worst_of(report.stalls);
+    const std::string_view key = stall.activity == check::Activity::kWrites ? "write_silence_max"
+                                 : stall.is_backlog                         ? "read_lag_max"
+                                                                            : "read_silence_max";
+    if (stall.activity != check::Activity::kCommits && is_open(key) &&
+        stall.length_ns > check::kStallMinNs)
+      return text("Kafka allows this stall", key,
+                  fmt::format("{}s", check::kStallMinNs / check::kSecondNs));
+  }
+  if (worst != nullptr)
+    return text(fmt::format("{} has no limit", check::title_of(worst->label)), worst->limit.key,
+                "0");
+  return report.limits.empty() ? "no guarantee was violated"
+                               : "no guarantee was violated, and all limits were met";
+}
+
+OutcomeLine result_line(const check::CheckReport& report) {
   if (report.verdict == check::Verdict::kViolated)
-    return {kPromises, broken_text(report), Mood::kBad};
+    return {kResult, failure_text(report), Mood::kBad};
   if (report.verdict == check::Verdict::kUnknown)
-    return {kPromises, "not tested: " + report.why_unknown, Mood::kWarning};
-  if (report.harm().lost > 0)
-    return {kPromises, "none broken; to fail on a loss, set expect.lost_max=0"};
-  std::string text = report.has_harm() ? "none broken" : "kept";
+    return {kResult, "not tested: " + report.why_unknown, Mood::kWarning};
+  std::string text = report.has_harm() ? excuse_text(report) : "no harm to records or clients";
   if (!report.untested.empty())
-    text += " by the programs; those of the brokers were not tested: " + report.untested;
-  else if (!report.stalls.empty() && report.property("A2") == nullptr)
-    text += "; to limit stalls, set expect.write_silence_max or expect.read_lag_max";
-  return {kPromises, text, Mood::kGood};
+    text += "; only the programs were tested, not the brokers: " + report.untested;
+  return {kResult, "passed: " + text, Mood::kGood};
+}
+
+OutcomeLine limit_line(const check::MeasuredLimit& limit) {
+  const std::string text = fmt::format("{} is {}; ", limit.key, limit.limit);
+  if (limit.measured.empty()) return {"LIMIT", text + "not measured"};
+  return {"LIMIT",
+          fmt::format("{}measured {}: {}", text, limit.measured,
+                      limit.is_exceeded ? "exceeded" : "met"),
+          limit.is_exceeded ? Mood::kBad : Mood::kPlain};
 }
 
 bool has_harm(const RunCounts& counts) {
   return counts.lost > 0 || counts.runs_with_stall > 0 || counts.runs_with_harm > 0;
 }
 
-OutcomeLine promises_line(const RunCounts& counts) {
-  if (counts.held + counts.violated == 0) return {kPromises, "not tested", Mood::kWarning};
+OutcomeLine result_line(const RunCounts& counts) {
+  if (counts.held + counts.violated == 0) return {kResult, "not tested", Mood::kWarning};
   std::string text =
       counts.violated > 0
-          ? fmt::format("broken in {} of {}", grouped(counts.violated), runs_text(counts.runs))
-          : fmt::format("{} in {}", has_harm(counts) ? "none broken" : "kept",
-                        runs_text(counts.held));
+          ? fmt::format("failed in {} of {}", grouped(counts.violated), runs_text(counts.runs))
+          : "passed in " + runs_text(counts.held);
   if (counts.unknown > 0) text += fmt::format(", not tested in {}", grouped(counts.unknown));
-  return {kPromises, std::move(text), counts.violated > 0 ? Mood::kBad : Mood::kGood};
+  if (counts.violated > 0) return {kResult, std::move(text), Mood::kBad};
+  text += has_harm(counts) ? ": the harm violates no guarantee and exceeds no limit in `expect`"
+                           : ": no harm to records or clients";
+  return {kResult, std::move(text), Mood::kGood};
 }
 
 void withhold_praise(OutcomeLines& lines) {
@@ -161,7 +203,8 @@ OutcomeLines outcome_of(const check::CheckReport& report) {
   std::ranges::move(load_lines(report), std::back_inserter(lines));
   const auto warns = [](const OutcomeLine& line) { return line.mood == Mood::kWarning; };
   const bool has_warning = std::ranges::any_of(lines, warns);
-  lines.push_back(promises_line(report));
+  std::ranges::transform(report.limits, std::back_inserter(lines), limit_line);
+  lines.push_back(result_line(report));
   if (report.has_harm() || has_warning) withhold_praise(lines);
   std::ranges::move(remarks_on(report), std::back_inserter(lines));
   // Commands that offer inputs or list results need no Kafka, and neither does their database.
@@ -189,7 +232,7 @@ std::string rules_words(std::string_view rules) {
   constexpr std::string_view kKafka = "kafka-";
   if (rules.starts_with(kKafka))
     return fmt::format("those of Apache Kafka {}", rules.substr(kKafka.size()));
-  return R"(Faultline's own, which are safer than those of Apache Kafka ("rules": "kafka-4.4"))";
+  return "Faultline's own, which are safer than those of Apache Kafka (rules: kafka-4.4)";
 }
 
 OutcomeLines outcome_of(const RunCounts& counts) {
@@ -205,7 +248,7 @@ OutcomeLines outcome_of(const RunCounts& counts) {
   OutcomeLines lines{std::move(lost)};
   std::ranges::move(stall_lines(counts), std::back_inserter(lines));
   std::ranges::move(harm_lines(counts), std::back_inserter(lines));
-  lines.push_back(promises_line(counts));
+  lines.push_back(result_line(counts));
   if (has_harm(counts)) withhold_praise(lines);
   for (const auto& [remark, runs] : counts.remarks)
     if (remark.starts_with("SCALE"))
@@ -224,7 +267,12 @@ OutcomeLines outcome_of(const RunCounts& counts) {
 std::string outcome_title(const OutcomeLines& lines) {
   ASSERT(!lines.empty());
   const auto line = std::ranges::max_element(lines, {}, &OutcomeLine::mood);
-  return fmt::format("{} {}", line->label, line->text);
+  return fmt::format("{} {}", line->title(), line->text);
+}
+
+OutcomeLines titled(OutcomeLines lines) {
+  for (OutcomeLine& line : lines) line.label = line.title();
+  return lines;
 }
 
 std::string outcome_json(const OutcomeLines& lines) {
@@ -234,7 +282,7 @@ std::string outcome_json(const OutcomeLines& lines) {
     append_json_string(json, line.label);
     json += R"(,"text":)";
     append_json_string(json, line.text);
-    json += fmt::format(R"(,"mood":"{}"}})", to_string(line.mood));
+    json += fmt::format(R"(,"mood":"{}","title":"{}"}})", to_string(line.mood), line.title());
   }
   return json + "]";
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The outcome of a run in words. It answers three questions separately: was anything lost, did
-// anything stall, and was a promise broken? The terminal, the pages, `--json` and Python show these
+// anything stall, and did the run pass? The terminal, the pages, `--json` and Python show these
 // lines.
 #pragma once
 
@@ -23,7 +23,9 @@ struct OutcomeLine {
   bool is_detail() const { return label.front() >= 'a'; }
   bool is_advice() const { return label == "try" || label == "effect" || label == "tried"; }
 
-  std::string_view label;
+  std::string_view title() const { return check::title_of(label); }
+
+  std::string_view label;  // as in `--json`
   std::string text;
   Mood mood = Mood::kPlain;
 };
@@ -38,7 +40,7 @@ struct StallSummary {
   std::set<std::string> causes{};  // of all
 };
 StallSummary summary_of(const std::vector<check::Stall>& stalls);
-// Returns "all writes for 123 s, from 23.0 s; 422 records refused".
+// Returns "all writes for 123 s, from 23.0 s; 422 records failed".
 std::string stall_text(const check::Stall& stall);
 std::string cause_text(const check::Stall& stall);
 // Returns the stall that the outcome names first. There must be one.
@@ -74,13 +76,13 @@ OutcomeLines cause_lines(const check::HarmKind& kind, const check::CheckReport& 
 // Returns a line for each kind of harm that has occurred, except for losses and stalls.
 OutcomeLines harm_lines(const check::CheckReport& report);
 OutcomeLines harm_lines(const RunCounts& counts);
-// Returns the worst of these, such as "3 records stored again", or an empty string. It looks
+// Returns the worst of these, such as "3 records never processed", or an empty string. It looks
 // either at the mild kinds or at the others.
 std::string worst_harm_text(const check::CheckReport& report, bool is_mild);
 // Returns the lines PERMITTED, WARNING and SCALE that a campaign counts, each as "LABEL text".
 std::set<std::string> remarks_of(const check::CheckReport& report);
 
-// Returns the line STALLED for the worst stalls, with the lines "because" and "try".
+// Returns one line STALLED for each of the two worst faults, with "because" and "try".
 OutcomeLines stall_lines(const check::CheckReport& report);
 OutcomeLines stall_lines(const RunCounts& counts);
 
@@ -92,9 +94,9 @@ OutcomeLines load_lines(const check::CheckReport& report);
 // Describes a scale model, and what it cannot tell.
 std::string scale_text(const check::Scale& scale);
 
-// Returns the lines LOST, STALLED and PROMISES. LOST is missing if no client sent anything, as in
-// the run of a model. WARNING names clients that achieved nothing, and properties that were
-// left undecided. If the check of a program has failed, FAILED comes first.
+// Returns the lines LOST, STALLED, LIMIT and RESULT. LOST is missing if no client sent anything, as
+// in the run of a model. WARNING names clients that achieved nothing, and properties that were left
+// undecided. If the check of a program has failed, FAILED comes first.
 OutcomeLines outcome_of(const check::CheckReport& report);
 OutcomeLines outcome_of(const RunCounts& counts);
 // Adds the line RULES, for pages. The terminal prints the rules further down.
@@ -109,7 +111,9 @@ std::string nodes_text(const check::Timeline& timeline, std::vector<std::string>
 
 // Returns the most important line as a title: "LOST 562 of 2,055 acknowledged records".
 std::string outcome_title(const OutcomeLines& lines);
-// Returns [{"label":"LOST","text":"562 of 2,055 acknowledged records","mood":"warn"},..].
+// Replaces each label with its title, for pages.
+OutcomeLines titled(OutcomeLines lines);
+// Returns [{"label":"LOST","text":"562 of 2,055 acknowledged records","mood":"warn",..},..].
 std::string outcome_json(const OutcomeLines& lines);
 
 }  // namespace faultline::report

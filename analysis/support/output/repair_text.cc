@@ -41,7 +41,7 @@ OutcomeLines advice_lines(const check::Advice& advice) {
 OutcomeLines repair_lines(const check::CheckReport& report) {
   std::vector<std::pair<std::string_view, const check::Advice*>> all;
   for (const check::HarmKind* const kind : check::harms_of(report))
-    all.emplace_back(kind->label, &report.advice_for(*kind));
+    all.emplace_back(check::title_of(kind->label), &report.advice_for(*kind));
   if (!report.stalls.empty()) all.emplace_back("STALLED", &worst_of(report.stalls).advice);
   OutcomeLines lines;
   for (const auto& [label, advice] : all) {

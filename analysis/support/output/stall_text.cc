@@ -43,9 +43,7 @@ std::string others_text(const Stall& worst, const std::vector<Stall>& stalls) {
   return text;
 }
 
-}  // namespace
-
-std::string stall_text(const Stall& stall) {
+std::string effect_text(const Stall& stall, bool has_start) {
   std::string text = fmt::format("{} of {}", to_string(stall.activity),
                                  check::list_text({stall.clients.begin(), stall.clients.end()}));
   const bool is_total = stall.is_total() && stall.activity != Activity::kCommits;
@@ -57,9 +55,11 @@ std::string stall_text(const Stall& stall) {
     text += fmt::format(" in {} partitions", grouped(stall.partitions.size()));
   if (is_total && stall.length_ns - stall.total_ns > check::kSecondNs)
     text += fmt::format(" for {}, some", check::length_text(stall.total_ns));
-  text += fmt::format(" {} {}, from {}.{} s", stall.is_backlog ? "were late by up to" : "for",
-                      check::length_text(stall.length_ns), stall.from_ns / check::kSecondNs,
-                      stall.from_ns / 100'000'000 % 10);
+  text += fmt::format(" {} {}", stall.is_backlog ? "were late by up to" : "for",
+                      check::length_text(stall.length_ns));
+  if (has_start || stall.is_backlog)
+    text += fmt::format(", from {}.{} s", stall.from_ns / check::kSecondNs,
+                        stall.from_ns / 100'000'000 % 10);
   if (stall.is_endless)
     text += " until the end";
   else if (stall.outlasts_faults && !stall.is_backlog)
@@ -76,11 +76,82 @@ std::string stall_text(const Stall& stall) {
   }
   if (stall.refused > 0)
     text +=
-        fmt::format("; {} record{} refused", grouped(stall.refused), stall.refused == 1 ? "" : "s");
+        fmt::format("; {} record{} failed", grouped(stall.refused), stall.refused == 1 ? "" : "s");
   if (stall.in_doubt > 0)
-    text += fmt::format("{} {} in doubt", stall.refused > 0 ? "," : ";", grouped(stall.in_doubt));
+    text += fmt::format("{} {} with an unknown outcome", stall.refused > 0 ? "," : ";",
+                        grouped(stall.in_doubt));
   return text;
 }
+
+// Returns the time of the last fault that began before a stall, or -1.
+int64_t fault_before(const Stall& stall, const check::Timeline& timeline) {
+  int64_t last_ns = -1;
+  for (const check::Timeline::Mark& mark : timeline.marks)
+    if (!mark.is_end && mark.time_ns <= stall.from_ns + check::kSecondNs)
+      last_ns = std::max(last_ns, mark.time_ns);
+  return last_ns;
+}
+
+bool has_cause(const Stall& stall, const check::Cause& cause) {
+  return std::ranges::count(stall.causes, cause.root, &check::Cause::root) > 0;
+}
+
+bool have_one_fault(const Stall& a, const Stall& b, const check::Timeline& timeline) {
+  if (a.from_ns >= b.to_ns() || b.from_ns >= a.to_ns()) return false;
+  const int64_t fault_ns = fault_before(a, timeline);
+  return has_cause(a, b.cause()) || has_cause(b, a.cause()) ||
+         (fault_ns >= 0 && fault_ns == fault_before(b, timeline));
+}
+
+// The worst stall with one cause, and the words for the others with that cause.
+struct Part {
+  Stall stall;
+  std::string others;
+};
+
+// Removes the worst stall from `rest`, with those that the same fault has caused. Returns one for
+// each cause, the widest first.
+std::vector<Part> take_worst_fault(std::vector<Stall>& rest, const check::Timeline& timeline) {
+  constexpr size_t kPartsMax = 3;
+  std::vector<Part> parts;
+  for (std::vector<Stall> related = rest; !related.empty() && parts.size() < kPartsMax;) {
+    const Stall worst = worst_of(related);
+    parts.push_back({worst, others_text(worst, rest)});
+    std::erase_if(rest, [&](const Stall& each) { return each.cause().root == worst.cause().root; });
+    related = rest;
+    std::erase_if(related, [&](const Stall& each) {
+      return !have_one_fault(parts.front().stall, each, timeline);
+    });
+  }
+  const auto widest = std::ranges::max_element(parts, {}, [](const Part& each) {
+    return each.stall.is_total() ? 1 + (each.stall.activity == Activity::kWrites ? 1 : 0) : 0;
+  });
+  std::rotate(parts.begin(), widest, widest + 1);
+  return parts;
+}
+
+// Returns the lines STALLED and "because" of one fault.
+OutcomeLines fault_lines(const std::vector<Part>& parts, Mood mood) {
+  const Stall& widest = parts.front().stall;
+  std::string text = stall_text(widest) + parts.front().others;
+  Stall all = widest;
+  std::string because = cause_text(widest);
+  for (const auto& [stall, others] : std::span(parts).subspan(1)) {
+    const bool is_included = widest.is_total() && stall.activity == widest.activity &&
+                             stall.length_ns <= widest.length_ns &&
+                             has_cause(widest, stall.cause());
+    if (!is_included) text += "; " + effect_text(stall, /*has_start=*/false) + others;
+    Stall own = stall;
+    std::erase_if(own.causes, [&](const check::Cause& each) { return has_cause(all, each); });
+    if (!own.causes.empty()) because += "; " + cause_text(own);
+    all.causes.insert(all.causes.end(), own.causes.begin(), own.causes.end());
+  }
+  return {{kStalled, text, mood}, {"because", because}};
+}
+
+}  // namespace
+
+std::string stall_text(const Stall& stall) { return effect_text(stall, /*has_start=*/true); }
 
 std::string cause_text(const Stall& stall) {
   std::string text;
@@ -119,14 +190,12 @@ OutcomeLines stall_lines(const check::CheckReport& report) {
     return each.cause().kind == check::Cause::kSiteFailover;
   });  // see failover_lines()
   for (int shown = 0; shown < 2 && !rest.empty(); ++shown) {
-    const Stall worst = worst_of(rest);
-    std::string text = stall_text(worst) + others_text(worst, rest);
-    std::erase_if(rest, [&](const Stall& each) { return each.cause().root == worst.cause().root; });
+    const check::Advice advice = worst_of(rest).advice;
+    OutcomeLines own = fault_lines(take_worst_fault(rest, report.timeline), mood);
     if (shown == 1 && !rest.empty())
-      text += fmt::format("; {} more with other causes", rest.size());
-    lines.push_back({kStalled, text, mood});
-    lines.push_back({"because", cause_text(worst)});
-    if (shown == 0) std::ranges::move(advice_lines(worst.advice), std::back_inserter(lines));
+      own.front().text += fmt::format("; {} more with other causes", rest.size());
+    std::ranges::move(own, std::back_inserter(lines));
+    if (shown == 0) std::ranges::move(advice_lines(advice), std::back_inserter(lines));
   }
   return lines;
 }

@@ -91,20 +91,20 @@ std::string worst_effect(const check::CheckReport& report) {
   const OutcomeLines lines = outcome_of(report);
   if (lines.front().label == "FAILED")
     return fmt::format("A check failed: {}.", lines.front().text);
-  const std::string promises = std::ranges::find(lines, "PROMISES", &OutcomeLine::label)->text;
+  const std::string result = std::ranges::find(lines, "PROMISES", &OutcomeLine::label)->text;
   const bool is_violated = report.verdict == check::Verdict::kViolated;
   const std::string_view about = report.load.scale.is_on() ? "About " : "";
   if (const uint64_t lost = report.harm().lost; lost > 0)
     return fmt::format("{}{} of {} acknowledged records {} lost{}.", about, grouped(lost),
                        grouped(report.acked), lost == 1 ? "was" : "were",
-                       is_violated ? ", and a promise was " + promises : "");
-  if (is_violated) return fmt::format("A promise was {}.", promises);
+                       is_violated ? ", and the run " + result : "");
+  if (is_violated) return fmt::format("The run {}.", result);
   const std::string effect = lesser_effect(report, lines);
   if (report.verdict == check::Verdict::kUnknown)
-    return fmt::format("{}he promises were {}.", effect.empty() ? "T" : effect + "; t", promises);
+    return fmt::format("{}he guarantees were {}.", effect.empty() ? "T" : effect + "; t", result);
   if (effect.empty())
     return report.acked == 0
-               ? "No promise was broken."
+               ? "No guarantee was violated."
                : fmt::format(
                      "No acknowledged record was lost, and no client waited for {} or more.",
                      length_text(check::kStallMinNs));

@@ -74,7 +74,7 @@ std::vector<Caption> Captions::at(const check::CheckSuite& run, int64_t time_ns)
     }
     if (stuck.empty() && cause.kind == Cause::kTooFewInSync)
       stuck =
-          fmt::format("{} has {} in sync, and acks=all needs {}", name,
+          fmt::format("{} has {} in its ISR, and acks=all needs {}", name,
                       partition.decided.in_sync.size(), setup_.topics.at(cause.topic).min_in_sync);
     const check::Leadership leader = partition.leader();
     if (leader.epoch > 0 && time_ns - leader.since_ns < kNewsNs &&

@@ -189,8 +189,8 @@ Result<std::string> Play::conclude() {
   Json told = about(scenario);
   told["same"] = is_same;  // whether it is the run that the user has seen
   told["verdict"] = std::string(to_string(report.verdict));
-  told["outcome"] =
-      Json::parse(report::outcome_json(report::outcome_with_rules(report)), nullptr, false);
+  told["outcome"] = Json::parse(
+      report::outcome_json(report::titled(report::outcome_with_rules(report))), nullptr, false);
   told["fingerprint"] = result.recorder->fingerprint().to_string();
   told["events"] = result.recorder->event_count();
   told["account"] = Json::parse(check::account_json(report.account), nullptr, false);

@@ -21,16 +21,16 @@ class LimitChecks {
     int64_t latency_ns = 0;
     for (const check::ClientAccount& client : report_.account)
       latency_ns = std::max(latency_ns, client.latency_max_ns);
-    judge_waits(check::Activity::kWrites, expect_.write_silence_max, "writes-within-limit",
-                latency_ns);
-    judge_waits(check::Activity::kReads, expect_.read_silence_max, "reads-within-limit",
-                std::nullopt);
-    judge_waits(check::Activity::kReads, expect_.read_lag_max, "lag-within-limit",
+    judge_waits(check::Activity::kWrites, {"write_silence_max", expect_.write_silence_max},
+                "writes-within-limit", latency_ns);
+    judge_waits(check::Activity::kReads, {"read_silence_max", expect_.read_silence_max},
+                "reads-within-limit", std::nullopt);
+    judge_waits(check::Activity::kReads, {"read_lag_max", expect_.read_lag_max}, "lag-within-limit",
                 report_.lag_max_ns);
     for (const check::HarmKind& kind : check::kHarmKinds)
       if (&check::first_with_limit_of(kind) == &kind) judge_harm(kind);
-    judge_count(sum_of(&check::Intake::waiting), expect_.waiting_max, "record", "still waiting",
-                about("inputs", "waiting-within-limit"));
+    judge_count(sum_of(&check::Intake::waiting), {"waiting_max", expect_.waiting_max}, "record",
+                "still waiting", about("inputs", "waiting-within-limit"));
     if (expect_.catch_up_max) judge_catch_ups(*expect_.catch_up_max);
     if (report_.failover) judge_failover(*report_.failover);
     note_unmeasured();
@@ -45,6 +45,43 @@ class LimitChecks {
 
  private:
   using Harm = check::Harm;
+  struct TimeLimit {
+    std::string_view key;
+    std::optional<Duration> most;
+  };
+  struct CountLimit {
+    std::string_view key;
+    int64_t most;  // -1: no limit
+  };
+
+  void note_time(std::string_view key, Duration limit, int64_t measured_ns) {
+    report_.limits.push_back({std::string(key), check::length_text(limit.ns),
+                              check::length_text(measured_ns), measured_ns > limit.ns});
+  }
+  // A value above its limit is at least a lower bound, so it stays.
+  void doubt_limit(std::string_view key, std::string doubt) {
+    report_.doubts.push_back(std::move(doubt));
+    for (check::MeasuredLimit& each : report_.limits)
+      if (each.key == key && !each.is_exceeded) each.measured.clear();
+  }
+  std::string_view key_of(uint64_t Harm::* count) const {
+    return expect_.harm_max[count] == limit_of(count) ? check::kind_of(count).limit.key
+                                                      : "permitted_loss";
+  }
+  // Returns the longest wait of a consumer that was too short to be reported as a stall.
+  int64_t longest_short_wait_ns(Duration limit) const {
+    int64_t longest_ns = 0;
+    const auto add = [&](const check::Silence& wait) {
+      if (!wait.is_age && wait.length_ns <= limit.ns)
+        longest_ns = std::max(longest_ns, wait.length_ns);
+    };
+    for (const check::ClientAccount& client : report_.account) {
+      if (client.read == 0 && client.intakes.empty()) continue;
+      add(client.longest_silence);
+      for (const auto& [topic, longest] : client.partition_silences) add(longest.silence);
+    }
+    return longest_ns;
+  }
 
   uint64_t sum_of(uint64_t check::Intake::* count) const {
     uint64_t sum = 0;
@@ -69,8 +106,9 @@ class LimitChecks {
       if (kind.count == &Harm::refused) at_ns = std::min(at_ns, stall.refused_ns);
     check::Finding finding = about(std::string(kind.limit.subject), "losses-within-limit", at_ns);
     finding.rule = kind.limit.rule;
-    if (kind.count == &Harm::lost && !take_first_loss(finding)) return;
-    judge_count(count, limit_of(kind.count), kind.noun, kind.limit.outcome, std::move(finding));
+    const CountLimit limit{key_of(kind.count), limit_of(kind.count)};
+    if (kind.count == &Harm::lost && !take_first_loss(finding)) return note_count(count, limit);
+    judge_count(count, limit, kind.noun, kind.limit.outcome, std::move(finding));
   }
 
   check::Finding about(std::string name, check::RuleId rule, int64_t at_ns = INT64_MAX) const {
@@ -88,8 +126,9 @@ class LimitChecks {
   }
 
   // `age_ns`: the greatest age of a waiting record, if the limit applies to it.
-  void judge_waits(check::Activity activity, std::optional<Duration> limit, check::RuleId rule,
+  void judge_waits(check::Activity activity, const TimeLimit& named, check::RuleId rule,
                    std::optional<int64_t> age_ns) {
+    const std::optional<Duration>& limit = named.most;
     if (!limit) return;
     ++result_.checks;
     const auto text = [&](bool is_age, int64_t ns) {
@@ -98,40 +137,58 @@ class LimitChecks {
                          check::length_text(limit->ns));
     };
     const uint64_t before = result_.violations;
+    int64_t longest_ns = age_ns ? *age_ns : longest_short_wait_ns(*limit);
     for (const check::Stall& stall : report_.stalls) {
-      if (stall.activity != activity || stall.length_ns <= limit->ns ||
-          (stall.is_backlog && !age_ns))
-        continue;
+      if (stall.activity != activity || (stall.is_backlog && !age_ns)) continue;
+      longest_ns = std::max(longest_ns, stall.length_ns);
+      if (stall.length_ns <= limit->ns) continue;
       check::Finding finding = about(*stall.clients.begin(), rule, stall.from_ns);
       finding.detected_ns += limit->ns;
       exceed(std::move(finding), text(stall.is_backlog, stall.length_ns));
     }
     if (result_.violations == before && age_ns && *age_ns > limit->ns)
       exceed(about("clients", rule), text(true, *age_ns));
+    note_time(named.key, *limit, longest_ns);
   }
 
-  void judge_count(uint64_t count, int64_t limit, std::string_view noun, std::string_view what,
-                   check::Finding finding) {
-    if (limit < 0) return;
+  void note_count(uint64_t count, const CountLimit& limit) {
+    if (limit.most < 0) return;
+    report_.limits.push_back({std::string(limit.key),
+                              limit.key == "permitted_loss" ? "none" : std::to_string(limit.most),
+                              std::to_string(count), std::cmp_greater(count, limit.most)});
+  }
+
+  void judge_count(uint64_t count, const CountLimit& limit, std::string_view noun,
+                   std::string_view what, check::Finding finding) {
+    if (limit.most < 0) return;
     ++result_.checks;
-    if (std::cmp_greater(count, limit))
+    note_count(count, limit);
+    if (std::cmp_greater(count, limit.most))
       exceed(std::move(finding), fmt::format("{} {}{} {}, and your limit is {}", count, noun,
-                                             count == 1 ? " was" : "s were", what, limit));
+                                             count == 1 ? " was" : "s were", what, limit.most));
   }
 
   void judge_catch_ups(Duration limit) {
     ++result_.checks;
+    const auto length_of = [](const check::CatchUp& each) {
+      return each.is_done && each.missing == 0 ? each.length_ns
+                                               : std::max(each.length_ns, each.estimate_ns);
+    };
+    int64_t longest_ns = 0;
+    for (const check::CatchUp& each : report_.load.catch_ups)
+      longest_ns = std::max(longest_ns, length_of(each));
+    note_time("catch_up_max", limit, longest_ns);
     for (const check::CatchUp& each : report_.load.catch_ups) {
       const bool is_measured = each.is_done && each.missing == 0;
-      const int64_t length_ns =
-          is_measured ? each.length_ns : std::max(each.length_ns, each.estimate_ns);
+      const int64_t length_ns = length_of(each);
       if (length_ns > limit.ns)
         exceed(about(each.node, "catch-up-within-limit", each.from_ns),
                fmt::format("{} needed {}{} to catch up, and your limit is {}", each.node,
                            is_measured ? "" : "an estimated ", check::length_text(length_ns),
                            check::length_text(limit.ns)));
       else if (!is_measured)
-        report_.doubts.push_back(
+        doubt_limit(
+            "catch_up_max",
             fmt::format("expect.catch_up_max could not be measured: {} was still behind when it or "
                         "the producers stopped",
                         each.node));
@@ -143,6 +200,7 @@ class LimitChecks {
     const auto judge_time = [&](std::optional<Duration> limit, int64_t ns, const char* what,
                                 check::RuleId rule) {
       result_.checks += limit ? 1 : 0;
+      if (limit) note_time(fmt::format("recovery_{}_max", what), *limit, ns);
       if (limit && ns > limit->ns)
         exceed(about("the failover", rule, failover.at_ns),
                fmt::format("the recovery {} was {}, and your limit is {}", what,
@@ -156,20 +214,22 @@ class LimitChecks {
         limit_of(&Harm::finished_again) >= 0 || limit_of(&Harm::never_processed) >= 0;
     for (const Mover& each : failover.movers)
       if (!each.has_recovered && (expect_.recovery_time_max || (each.is_reader && counts_reads)))
-        report_.doubts.push_back(
+        doubt_limit(
+            "recovery_time_max",
             fmt::format("{} had not recovered in {} when the run ended", each.name, failover.to));
     if (failover.movers.empty() ||
         (counts_reads && std::ranges::none_of(failover.movers, &Mover::is_reader)))
-      report_.doubts.push_back(
-          fmt::format("the failover could not be measured: no moved client has read{}",
-                      counts_reads ? "" : " or written"));
+      doubt_limit("recovery_time_max",
+                  fmt::format("the failover could not be measured: no moved client has read{}",
+                              counts_reads ? "" : " or written"));
   }
 
   void note_too_fine() {
-    for (const std::optional<Duration>& limit :
-         {expect_.write_silence_max, expect_.read_silence_max, expect_.read_lag_max})
-      if (limit && *limit < seconds(1))
-        report_.doubts.emplace_back("a scale model cannot test a limit below a second");
+    for (const TimeLimit& limit : {TimeLimit{"write_silence_max", expect_.write_silence_max},
+                                   {"read_silence_max", expect_.read_silence_max},
+                                   {"read_lag_max", expect_.read_lag_max}})
+      if (limit.most && *limit.most < seconds(1))
+        doubt_limit(limit.key, "a scale model cannot test a limit below a second");
   }
 
   // Gives the finding the evidence of the first loss, so that `why` can explain it. Returns false
@@ -196,13 +256,10 @@ class LimitChecks {
 
   void note_unmeasured() {
     const auto doubt = [&](bool applies, std::string_view key, std::string_view why) {
-      if (applies)
-        report_.doubts.push_back(fmt::format("expect.{} could not be measured: {}", key, why));
+      if (applies) doubt_limit(key, fmt::format("expect.{} could not be measured: {}", key, why));
     };
     const auto doubt_count = [&](bool applies, uint64_t Harm::* count, std::string_view why) {
-      const bool is_implied = expect_.harm_max[count] < 0;
-      doubt(applies && limit_of(count) >= 0,
-            is_implied ? "permitted_loss" : check::kind_of(count).limit.key, why);
+      doubt(applies && limit_of(count) >= 0, key_of(count), why);
     };
     for (const auto count : {&Harm::lost, &Harm::doubled, &Harm::dropped})
       doubt_count(harm_.not_read_back > 0, count, "some records could not be read back");

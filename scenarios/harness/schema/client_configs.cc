@@ -302,7 +302,8 @@ constexpr auto kShareOnly = std::to_array<ConfigDef>({
     {.name = "application.release.every",
      .type = Type::kInt,
      .default_value = "0",
-     .doc = "Not a Kafka setting: the worker releases every n-th record of a partition whenever it "
+     .doc = "Not a Kafka setting: the share consumer releases every n-th record of a partition "
+            "whenever it "
             "gets it, as if it could be processed later; 0: none.",
      .min = 0},
     {.name = "share.acquire.mode",

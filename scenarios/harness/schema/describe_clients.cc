@@ -27,7 +27,7 @@ constexpr Word kTypes[] = {
 };
 
 constexpr Word kLibraries[] = {
-    {"built-in", "Faultline's own client, which stands for Java's."},
+    {"built-in", "Faultline's own client, which models Java's."},
     {"java", "The client of Apache Kafka."},
     {"librdkafka", "The library of Confluent's clients for Python, Go, .NET and Node."},
     {"kafka-python", "The Python package of that name."},
@@ -92,7 +92,7 @@ void describe_values(Visitor& v, Client& client, bool applies) {
        .shorthand = "range",
        .takes_list = true});
   v.texts({.name = "samples",
-           .doc = "Values that the client sends in turn. In each, {{id}} stands for a unique "
+           .doc = "Values that the client sends in turn. In each, {{id}} becomes a unique "
                   "number of ten digits. A sample may also have {{key}}, {{header NAME}} and "
                   "bytes: see services.md.",
            .applies = applies,
@@ -167,12 +167,14 @@ void describe_work(Visitor& v, Client& client) {
                   client.type == ClientType::kShareConsumer,
        .applies_to = "consumers and processors"},
       client.record_time, {.min = 0, .max = seconds(3600).ns});
-  v.integer({.name = "reject_every",
-             .doc = "Rejects every n-th record of a partition, as if the worker could not process "
-                    "it; 0: none.",
-             .applies = client.type == ClientType::kShareConsumer,
-             .applies_to = "share-consumers"},
-            client.reject_every, {0, 1'000'000});
+  v.integer(
+      {.name = "reject_every",
+       .doc =
+           "Rejects every n-th record of a partition, as if the share consumer could not process "
+           "it; 0: none.",
+       .applies = client.type == ClientType::kShareConsumer,
+       .applies_to = "share-consumers"},
+      client.reject_every, {0, 1'000'000});
 }
 
 void describe_process(Visitor& v, Client& client, bool applies) {
@@ -328,7 +330,7 @@ void describe_application(Visitor& v, Client& client, bool applies) {
 // resolve_library() refuses the other types by their names.
 void describe_library(Visitor& v, Client& client) {
   v.choice({.name = "library",
-            .doc = "The library that plays a producer, consumer or processor. `config` then has "
+            .doc = "The library that runs a producer, consumer or processor. `config` then has "
                    "that library's names. \"java@FOLDER\" takes it from a folder.",
             .applies = client.type != ClientType::kApplication,
             .applies_to = "clients other than applications",

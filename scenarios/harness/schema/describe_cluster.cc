@@ -12,13 +12,15 @@ constexpr Bounds kCapacities{.min = 1 << 20, .max = int64_t{1} << 60};
 constexpr std::string_view kOfCluster = "that of the cluster";
 
 void describe_card(Visitor& v, MachineLimits& limits, bool is_of_node) {
-  v.size({.name = "card",
-          .doc = "Bytes per second that the network card of a broker or controller carries in each "
-                 "direction. Its connections take turns.",
-          .default_text = is_of_node ? kOfCluster : "unlimited",
-          .is_default = limits.card == 0,
-          .is_rate = true},
-         limits.card, kByteRates);
+  v.size(
+      {.name = "card",
+       .doc =
+           "Bytes per second that the network interface of a broker or controller carries in each "
+           "direction. Its connections take turns.",
+       .default_text = is_of_node ? kOfCluster : "unlimited",
+       .is_default = limits.card == 0,
+       .is_rate = true},
+      limits.card, kByteRates);
 }
 
 void describe_disk_limits(Visitor& v, MachineLimits& limits, bool is_of_node) {
@@ -45,7 +47,7 @@ void describe_disk_limits(Visitor& v, MachineLimits& limits, bool is_of_node) {
 
 void describe_processors(Visitor& v, MachineLimits& limits, bool is_of_node) {
   v.integer({.name = "count",
-             .doc = "Number of processors of a broker or controller. They share its work evenly.",
+             .doc = "Number of CPUs of a broker or controller. They share its work evenly.",
              .default_text = is_of_node ? kOfCluster : "1",
              .is_default = limits.processors == 0},
             limits.processors, {1, 4096});
@@ -71,7 +73,7 @@ void describe_broker(Visitor& v, Broker& broker) {
     describe_disk_limits(v, broker.limits, /*is_of_node=*/true);
     v.end_object();
   }
-  if (v.begin_object({.name = "cpu", .doc = "The processors of this node."})) {
+  if (v.begin_object({.name = "cpu", .doc = "The CPUs of this node."})) {
     describe_processors(v, broker.limits, /*is_of_node=*/true);
     v.ratio({.name = "speed",
              .doc = "Speed relative to the reference machine.",
@@ -153,7 +155,7 @@ void describe_network(Visitor& v, NetworkModel& network) {
              .is_default = network.latency == usual.latency},
             network.latency);
   v.duration({.name = "burst",
-              .doc = "An idle network card saves up its rate for this long, and then sends or "
+              .doc = "An idle network interface saves up its rate for this long, and then sends or "
                      "receives those bytes without delay, as in a cloud.",
               .default_text = "25ms; if the model is jittery, 0",
               .is_default = network.burst == usual.burst},
@@ -313,15 +315,15 @@ void describe_cluster(Visitor& v, Cluster& cluster) {
                     "segment, flush, write a snapshot, drop a fetch session. Some also load their "
                     "groups slowly. Whims end with the faults."},
             cluster.whims);
-  if (v.begin_object({.name = "cpu", .doc = "The processors of each broker."})) {
+  if (v.begin_object({.name = "cpu", .doc = "The CPUs of each broker."})) {
     describe_processors(v, cluster.limits, /*is_of_node=*/false);
     v.ratio({.name = "speed", .doc = "Speed relative to the reference machine."},
             cluster.cpu.speed);
-    if (v.begin_object({.name = "costs", .doc = "Cost of work on a broker's processor."})) {
+    if (v.begin_object({.name = "costs", .doc = "Cost of work on a broker's CPU."})) {
       describe_costs(v, cluster.cpu.costs);
       v.end_object();
     }
-    if (v.begin_object({.name = "client_costs", .doc = "Cost of work on a client's processor."})) {
+    if (v.begin_object({.name = "client_costs", .doc = "Cost of work on a client's CPU."})) {
       describe_costs(v, cluster.cpu.client_costs);
       v.end_object();
     }

@@ -49,8 +49,7 @@ constexpr Word kDirections[] = {
 constexpr Word kTriggers[] = {
     {"none", "The fault starts at its time."},
     {"new-leader", "The controllers have given a partition another leader."},
-    {"fewer-in-sync",
-     "A replica has left the in-sync replicas of a partition, which has no new leader."},
+    {"fewer-in-sync", "A replica has left the ISR of a partition, which has no new leader."},
     {"more-in-sync", "A replica has joined them."},
     {"new-controller", "A controller has become the active one."},
     {"restart", "A process has started."},
@@ -77,7 +76,8 @@ constexpr Word kProfiles[] = {
 
 constexpr Word kLimits[] = {
     {"any",
-     "Faults may destroy every copy of a record. What its ack promised then decides the verdict."},
+     "Faults may destroy every replica of a record. What its ack promised then decides the "
+     "verdict."},
     {"in_budget",
      "Faults that would destroy the last copy are left out, and no acknowledged record may be "
      "lost."},
@@ -156,7 +156,7 @@ void describe_thread(Visitor& v, Fault& fault) {
       key("thread_number", "Which of the threads with that name, from 1 for the oldest.", "any"),
       fault.thread.number, {1, 1'000'000});
   v.text(key("call", "The system call after which the thread pauses, such as futex.",
-             "one that the seed draws"),
+             "one that the seed chooses"),
          fault.thread.call, Names::kAnything);
   v.duration(key("call_after", "How long calls pass before the thread can pause.", ""),
              fault.thread.after, kTime);
@@ -234,7 +234,7 @@ void describe_victims(Visitor& v, Fault& fault) {
          fault.role, Names::kAnything);
   v.text({.name = "rack",
           .doc = "Targets all brokers and controllers of this rack at the same time. \"any\" is a "
-                 "rack that the seed draws, and \"all\" means all racks.",
+                 "rack that the seed chooses, and \"all\" means all racks.",
           .applies = takes(fault.kind, sim::kTakesRack),
           .applies_to = kinds_with(sim::kTakesRack),
           .default_text = "one node"},
@@ -244,7 +244,7 @@ void describe_victims(Visitor& v, Fault& fault) {
       {.name = "place",
        .doc =
            "Makes the fault wait until an application is at such a place: \"before the Produce to "
-           "orders\". With \"any\", the seed draws one. With \"none\", it strikes at its time.",
+           "orders\". With \"any\", the seed chooses one. With \"none\", it strikes at its time.",
        .applies = is_sudden,
        .applies_to = "kill, power_loss",
        .default_text = "\"any\" for three of four random faults, otherwise \"none\""},
@@ -267,7 +267,7 @@ void describe_planned(Visitor& v, Fault& fault) {
           .doc = "When the fault starts, counted from when the cluster is ready.",
           .required = true},
          {.name = "between",
-          .doc = "Earliest and latest start; the seed draws the time.",
+          .doc = "Earliest and latest start; the seed chooses the time.",
           .required = true},
          fault.at, fault.at_latest);
   v.text({.name = "node",
@@ -288,11 +288,12 @@ void describe_planned(Visitor& v, Fault& fault) {
                     "has recovered from the one before. `at` then counts from that moment.",
              .default_text = "none"},
             fault.episode, {1, 1'000'000});
-  v.integer({.name = "id",
-             .doc = "Identifies the fault and its random draws, so that removing other faults does "
-                    "not change it.",
-             .default_text = "its place in the list"},
-            fault.id, {1, UINT32_MAX});
+  v.integer(
+      {.name = "id",
+       .doc = "Identifies the fault and its random choices, so that removing other faults does "
+              "not change it.",
+       .default_text = "its place in the list"},
+      fault.id, {1, UINT32_MAX});
   describe_storage_parameters(v, fault);
   describe_other_parameters(v, fault);
 }
@@ -316,22 +317,23 @@ void describe_random(Visitor& v, Scenario& scenario) {
   RandomFaults& random = scenario.faults.random;
   v.choice({.name = "profile", .doc = "How a seed uses the budget."}, random.profile, kProfiles);
   v.choice({.name = "limit",
-            .doc = "Whether the faults of one seed may destroy all copies of a record."},
+            .doc = "Whether the faults of one seed may destroy all replicas of a record."},
            random.limit, kLimits);
-  v.boolean({.name = "knobs",
-             .doc = "Whether a swarm also draws very small and very large settings and durations."},
-            random.knobs);
+  v.boolean(
+      {.name = "knobs",
+       .doc = "Whether a swarm also chooses very small and very large settings and durations."},
+      random.knobs);
   v.boolean({.name = "aims",
              .doc = "Whether a swarm targets every third fault at a controller, a leader or a "
                     "coordinator, unless the file sets the target."},
             random.aims);
   v.boolean({.name = "clusters",
-             .doc = "Whether a swarm also draws the parts of the cluster that the file leaves "
+             .doc = "Whether a swarm also chooses the parts of the cluster that the file leaves "
                     "open: up to 9 brokers, racks, replication, min.insync.replicas, acks. With "
                     "episodes: controllers, disks, releases, and faults of disks and clocks."},
             random.clusters);
   v.boolean({.name = "workloads",
-             .doc = "Whether a swarm also draws the behaviour of clients and administrators that "
+             .doc = "Whether a swarm also chooses the behaviour of clients and administrators that "
                     "the file leaves open: transactions, groups, timeouts, operations. With "
                     "episodes: more clients and topics, and operations."},
             random.workloads);
@@ -377,12 +379,12 @@ void describe_faults(Visitor& v, Scenario& scenario) {
   if (!v.begin_object({.name = "faults", .doc = "The faults to inject."})) return;
   v.list<Fault>({.name = "timeline", .doc = "Faults at fixed times."}, scenario.faults.timeline,
                 describe_planned, {.item = "fault", .count_max = 10'000});
-  if (v.begin_object({.name = "random", .doc = "Faults that the seed draws."})) {
+  if (v.begin_object({.name = "random", .doc = "Faults that the seed chooses."})) {
     describe_random(v, scenario);
     v.end_object();
   }
   v.integer({.name = "episodes",
-             .doc = "Rounds of faults that the seed draws, each followed by recovery and "
+             .doc = "Rounds of faults that the seed chooses, each followed by recovery and "
                     "a judgement. They replace the timeline and until.time."},
             scenario.faults.episodes, {0, 1000});
   v.end_object();

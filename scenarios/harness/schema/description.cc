@@ -35,7 +35,7 @@ constexpr Word kRules[] = {
     {"sync_compacted_before_swap",
      "A compacted segment is synced before it replaces the old ones."},
     {"keep_tombstones_after_first_compaction",
-     "Compaction keeps tombstones long enough for readers to see them (B43)."},
+     "Compaction keeps tombstones long enough for consumers to see them (B43)."},
     {"remember_transactions_between_groups",
      "Compaction remembers aborted transactions from segment to segment (B44)."},
     {"keep_last_batch_of_producer",
@@ -97,7 +97,7 @@ constexpr Word kRules[] = {
     {"require_member_id", "A member gets its id before it joins (KIP-394)."},
     {"fence_other_epochs", "A member that uses a wrong epoch must join again."},
     {"wait_for_release",
-     "A partition is reassigned only after its previous reader has released it."},
+     "A partition is reassigned only after its previous consumer has released it."},
     {"revoke_before_next_epoch",
      "A member must release revoked partitions before it enters the next epoch."},
     {"release_before_return",
@@ -111,13 +111,15 @@ constexpr Word kRules[] = {
     {"assign_at_once",
      "A group assigns its partitions with each change, not at most once per second (KIP-1263)."},
     {"check_holder",
-     "Only the worker that has a record of a queue can accept, reject or release it (B111)."},
-    {"limit_deliveries", "A queue gives up a record that was delivered too often (B112)."},
-    {"take_back_late", "A worker that is too slow loses its records (B113)."},
-    {"store_verdicts", "A worker's verdict counts only when it is stored (B114)."},
+     "Only the share consumer that has a record of a share group can accept, reject or release it "
+     "(B111)."},
+    {"limit_deliveries", "A share group gives up a record that was delivered too often (B112)."},
+    {"take_back_late", "A share consumer that is too slow loses its records (B113)."},
+    {"store_verdicts", "A share consumer's verdict counts only when it is stored (B114)."},
     {"use_all_deliveries", "A share group gives up a record only after its last delivery."},
     {"isolate_failing_records",
-     "Records of a queue that keep coming back are delivered in smaller portions (KAFKA-17541)."},
+     "Records of a share group that keep coming back are delivered in smaller portions "
+     "(KAFKA-17541)."},
     {"truncate_by_epoch",
      "A follower truncates its log where it diverges from the leader's (B01)."},
     {"tell_last_epoch", "A follower reports the epoch of its last record (KIP-595)."},
@@ -257,7 +259,7 @@ void describe_harm_limits(Visitor& v, check::HarmLimits& limits) {
     for (const check::HarmKind& kind : check::kHarmKinds) {
       std::string& doc = docs[kind.limit.key];
       doc += fmt::format("{} {} ({})", doc.empty() ? "Limits the" : " and the",
-                         kind.text("").substr(1), kind.label);
+                         kind.text("").substr(1), check::title_of(kind.label));
     }
     for (auto& [key, doc] : docs) doc += "; -1: any number.";
     return docs;
@@ -297,7 +299,7 @@ void describe_expectation(Visitor& v, Expectation& expect) {
                 expect.read_silence_max, "any", kLimit);
   v.duration_or({.name = "read_lag_max",
                  .doc = "The longest time from the ack of a record, or from the start of its "
-                        "reader, until it is read."},
+                        "consumer, until it is read."},
                 expect.read_lag_max, "any", kLimit);
   describe_harm_limits(v, expect.harm_max);
   v.integer(
@@ -334,7 +336,7 @@ void describe_run(Visitor& v, Scenario& scenario) {
   v.choice({.name = "schedule", .doc = "Order of tasks that are ready at the same time."},
            scenario.schedule, kSchedules);
   v.scalar({.name = "scale",
-            .doc = "For heavy traffic: how many records one simulated record stands for, or "
+            .doc = "For heavy traffic: how many records one simulated record models, or "
                    "\"auto\". Counts are then estimates.",
             .default_text = "1"},
            scenario.scale);

@@ -105,7 +105,7 @@ void resolve_library(Client& client, const std::string& path, const Places& plac
   const auto refuse = [&](const std::string& key, std::string_view why) {
     const std::string at = path + "." + key;
     report.error(places.find(at), at,
-                 fmt::format("{} cannot play this: {}", library_of(client).id, why),
+                 fmt::format("{} cannot run this client: {}", library_of(client).id, why),
                  "remove it, or leave this client built-in");
   };
   if (client.type != ClientType::kProducer && client.type != ClientType::kConsumer &&
@@ -114,7 +114,7 @@ void resolve_library(Client& client, const std::string& path, const Places& plac
     return report.error(
         places.find(path + ".type"), path + ".type",
         fmt::format(
-            "no driver plays \"{}\": real libraries play only producers, consumers and processors",
+            "no driver runs \"{}\": real libraries run only producers, consumers and processors",
             client.id),
         "instead of --clients, give the other clients a \"library\"");
   }
@@ -138,7 +138,7 @@ void resolve_library(Client& client, const std::string& path, const Places& plac
   if (client.keys.delete_every > 0) refuse("keys.delete_every", "drivers send no tombstones");
   constexpr int64_t kZipfKeysMax = 1'000'000;
   if (client.keys.distribution == KeyDistribution::kZipf && client.keys.count > kZipfKeysMax)
-    refuse("keys.count", "drivers draw from at most 1,000,000 keys with zipf");
+    refuse("keys.count", "drivers choose from at most 1,000,000 keys with zipf");
   if (client.library == ClientLibrary::kLibrdkafka &&
       client.config.contains("request.timeout.ms")) {
     const std::string at = path + ".config.request.timeout.ms";

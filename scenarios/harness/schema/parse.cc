@@ -43,6 +43,7 @@ ParseOutcome parse_scenario(std::string_view bytes, std::string file_name,
     expand_counts(parsed.root);
     for (JsonMember* const cluster : clusters_in(parsed.root))
       apply_profile(cluster->value, file_name, read_profile, report);
+    outcome.names_rules = parsed.root.find("rules") != nullptr;
     Places places;
     Reader reader(report, places);
     reader.begin(parsed.root);

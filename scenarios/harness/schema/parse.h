@@ -61,6 +61,8 @@ struct ParseOutcome {
   std::vector<Diagnostic> diagnostics;
   size_t dropped = 0;  // number of diagnostics beyond kDiagnosticsMax
 
+  bool names_rules = false;  // the file or an override has the key `rules`
+
   bool ok() const;
   std::string to_string() const;  // all diagnostics as text
 };

@@ -234,7 +234,7 @@ void Reader::range(const Key& key, NumberRange& value) {
   } else if (found->type != JsonType::kArray || found->items.size() != 2) {
     refuse(*found, path,
            {fmt::format("expected a number or [least, most], found {}", shown(*found)),
-            "20 stands for the range 0 to 19"});
+            "20 means the range 0 to 19"});
   } else {
     accept(found->items[0], path + "[0]", read_integer(found->items[0], kNumbers), value.least);
     accept(found->items[1], path + "[1]", read_integer(found->items[1], kNumbers), value.most);

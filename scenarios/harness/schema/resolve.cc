@@ -437,7 +437,7 @@ void Resolver::parties(Fault& fault, const std::string& path) {
     error(path + each.key, each.message, each.hint);
   if (!fault.latency.points.empty())
     error(path + ".latency", "only p50 and p99 can be set here",
-          "a fault draws its latencies from these two alone");
+          "a fault chooses its latencies from these two alone");
   if (!fault.node.empty() && known(fault.node, nodes_, "node", path + ".node")) victim(fault, path);
   std::set<std::string_view> grouped;
   for (const std::string& name : fault.groups | std::views::join)
@@ -516,7 +516,7 @@ void Resolver::episodes() {
   const Faults& faults = scenario_.faults;
   if (faults.episodes > 0) {
     if (!faults.timeline.empty())
-      warning("faults.timeline", "is not played: the episodes replace it");
+      warning("faults.timeline", "is not simulated: the episodes replace it");
     for (const FaultBudget& budget : faults.random.budget)
       if (sim::traits(budget.fault.kind).harm == sim::FaultHarm::kAny)
         warning(fmt::format("faults.random.budget.{}", to_string(budget.fault.kind)),

@@ -75,7 +75,7 @@ void resolve_errors(const Scenario& scenario, const Places& places, Report& repo
       (!scenario.cluster.has_own_brokers() || !scenario.cluster.site.empty() ||
        !scenario.sites.empty() || scenario.faults.episodes > 0))
     report.error(places.find(path), path,
-                 "errors are drawn only for Faultline's own broker, without sites or episodes",
+                 "random errors work only for Faultline's own broker, without sites or episodes",
                  "add --set faults.random.errors=0");
   if (!scenario.errors.empty() && !scenario.cluster.has_own_brokers())
     report.error(places.find("errors"), "errors", "only Faultline's own broker fails on demand",

@@ -15,7 +15,8 @@ void resolve_security(const Scenario& scenario, const Places& places, Report& re
     report.error(places.find(path), path, std::move(message), std::move(hint));
   };
   if (!security.users.empty() && !security.has_logins())
-    error("security.users", "users need a protocol with logins", "set \"protocol\": \"SASL_SSL\"");
+    error("security.users", "users need a protocol with authentication",
+          "set \"protocol\": \"SASL_SSL\"");
   if ((security.valid || security.renewed) && !security.has_tls())
     error("security.certificates", "certificates need a protocol with TLS",
           "set \"protocol\": \"SASL_SSL\"");

@@ -290,7 +290,7 @@ class Divider {
 };
 
 std::string why_no_scale(const Scenario& scenario, const Client& client) {
-  if (client.is_program()) return "is a real program, whose records cannot stand for others";
+  if (client.is_program()) return "is a real program, whose records cannot model others";
   if (client.type == ClientType::kConsumer || client.type == ClientType::kProcessor) return {};
   if (!is_producer(client)) return "is neither a producer, a consumer nor a processor";
   if (!client.fields.empty() || !client.samples.empty() || client.keys.delete_every > 0)
@@ -344,10 +344,10 @@ Scenario scale_model(const Scenario& scenario) {
 
 std::string why_no_scale(const Scenario& scenario) {
   if (!scenario.cluster.has_own_brokers())
-    return "the brokers are real programs, whose records cannot stand for others";
+    return "the brokers are real programs, whose records cannot model others";
   if (scenario.security.has_tls()) return "TLS hides the records; use PLAINTEXT or SASL_PLAINTEXT";
   if (scenario.faults.random.profile == FaultProfile::kSwarm && scenario.faults.random.knobs)
-    return "a swarm draws its own settings; set faults.random.knobs to false";
+    return "a swarm chooses its own settings; set faults.random.knobs to false";
   for (const Client& client : scenario.clients)
     if (const std::string why = why_no_scale(scenario, client); !why.empty())
       return fmt::format("client {} {}", client.id, why);
@@ -400,7 +400,7 @@ std::vector<std::string> doubts_of_scale(const Scenario& scenario, const Scenari
     processors += std::max<int64_t>(model.cluster.limits_of(broker).processors, 1);
   const int64_t percent = work.peak_rate() / 1000 / processors;
   doubt(percent > 70,
-        fmt::format("the cost of requests, with which the processors may be {}% busy", percent));
+        fmt::format("the cost of requests, with which the CPUs may be {}% busy", percent));
   for (const Topic& topic : model.topics) {
     if (topic.stands_for == 1 || !kept_rates.contains(topic.name)) continue;
     doubt(kept_rates[topic.name] < topic.partitions * kKeptRateOfPartition / 2,

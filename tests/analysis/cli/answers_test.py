@@ -73,7 +73,7 @@ class Answers(unittest.TestCase):
     def test_a_score_covers_controllers_and_coordinators(self):
         weak = (INPUTS / "two-sites.json").read_text(encoding="utf-8")
         sound = weak.replace('"c2", "rack": "north"', '"c2", "rack": "east"')
-        for text, verdict in ((weak, "^If rack north fails, the controllers have no majority"), (sound, "^If all copies"),
+        for text, verdict in ((weak, "^If rack north fails, the controllers have no majority"), (sound, "^If all replicas"),
                               (sound.replace('factor": 4', 'factor": 1'), r"^If broker \d fails, groups stop")):
             self.assertRegex(self.result("layout", "score", self.write("s.json", text))["verdict"], verdict)
 

@@ -95,7 +95,7 @@ class Harm(unittest.TestCase):
 
     def test_records_that_a_queue_gives_up_get_a_headline(self):
         result = self.queue({"config": {"group.id": "g", "application.release.every": 10}})
-        self.assertRegex(result["text"], f"UNREAD {result['account']['p']['acked'] // 10} .* group g\nbecause the queue gave them up")
+        self.assertRegex(result["text"], f"UNREAD {result['account']['p']['acked'] // 10} .* group g\nbecause the share group gave them up")
 
     def test_the_waits_of_a_queue_have_their_causes(self):
         for batch in (5, 500):
@@ -104,7 +104,7 @@ class Harm(unittest.TestCase):
         hung = self.queue({"record_time": "350ms"}, {"at": "20s", "kind": "pause", "node": "w1", "for": "40s"})
         self.assertRegex(hung["text"], "late by up to .*\nbecause w1 had received the records, and hung")
         self.assertAlmostEqual(20000, hung["stalls"][0]["ms"], delta=500)  # the account of the queue has 20.2 s
-        self.assertRegex(run(self.folder / "a.json", "until.time=70s")["text"], "late by up to .*\nbecause .*(no worker had finished them|lock.duration)")
+        self.assertRegex(run(self.folder / "a.json", "until.time=70s")["text"], "late by up to .*\nbecause .*(no share consumer had finished them|lock.duration)")
 
     def test_a_wait_needs_no_cause(self):
         (self.folder / "a.json").write_text(json.dumps({

@@ -67,7 +67,7 @@ class OneCluster(unittest.TestCase):
         log = self.folder / "controller.log"
         log.write_text("Fencing broker 1 because its session has timed out.\n")
         answer = json.loads(self.call(0, "reproduce", "slow", source, log, "--topic", topic, "--json"))
-        self.assertIn("a small cluster stands for yours", " ".join(answer["notes"]))
+        self.assertIn("a small cluster models yours", " ".join(answer["notes"]))
         return dict(json.loads(answer["scenario"]))
 
     def test_deployment_files(self) -> None:

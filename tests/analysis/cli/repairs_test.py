@@ -126,7 +126,7 @@ class Causes(Case):
     def test_a_timer_explains_no_more_than_its_length(self):
         flood = scenario([shop({"linger.ms": 1000}, rate="30/s", value_size="10kB")], [], ["b1"], cluster={**ALONE, "network": {"card": "200kB"}})
         self.assertEqual(worst(self.play(flood, "--no-try"), "stall")[1]["cause"], "bottleneck")
-        self.assertIn("network card", next(step["what"] for step in json.loads(self.call("why", flood, "--json"))["steps"] if step["decides"]))
+        self.assertIn("network interface", next(step["what"] for step in json.loads(self.call("why", flood, "--json"))["steps"] if step["decides"]))
         storm = json.loads(self.call("run", scenario([shop(ALL)], [fault("kill", "b1", 10, restart_after="1s"), fault("pause", "b1", 11, **{"for": "1s"})], ["b1"],
                                                      cluster=ALONE), "--json", "--no-try"))
         for cause in (cause for stall in storm["stalls"] for cause in stall["causes"] if cause["setting"] == "broker.session.timeout.ms"):

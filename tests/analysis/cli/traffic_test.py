@@ -42,17 +42,17 @@ MOVE = scenario(cluster={"brokers": 3, "network": {"bandwidth": "1MB"}}, time=65
                 operations=[{"at": "33s", "do": "reassign-partitions", "partitions": [f"archive-{n}" for n in range(10)], "replicas": ["b1", "b3"]}])
 # The cause of the longest stall, words of its reason, and the scenario.
 STALLS = [
-    ("bottleneck", "the network card of b2 (500 kB/s in) was full, with replication", scenario({"network": {"card": "4Mbit/s"}})),
+    ("bottleneck", "the network interface of b2 (500 kB/s in) was full, with replication", scenario({"network": {"card": "4Mbit/s"}})),
     ("bottleneck", "the disk of b2 (throughput 500 kB/s) was saturated, with writes", scenario({"disk": {"throughput": "500kB"}})),
     ("bottleneck", "the disk of b2 (2 operations/s)", scenario({"disk": {"iops": 2}})),
     ("bottleneck", "the link from b1 to b3 (1 MB/s) was full, with the copy of archive to b3", MOVE),
     ("catch-up", "b2 had returned", QUICK_RETURN),
     ("round-trips", "batch.size", scenario(cluster={"network": {"latency": "100ms"}},
                                            clients=[{**SHOP, "rate": "40/s", "value_size": "2kB", "batch_size": 1000}])),
-    ("round-trips", "the reader's connections were limited by their round trips",
+    ("round-trips", "the consumer's connections were limited by their round trips",
      scenario(cluster={"network": {"latency": "100ms"}}, topics={"t": {"partitions": 1}},
               clients=[{**SHOP, "id": f"shop{n}", "rate": "10/s", "batch_size": 500_000} for n in range(4)] + [READER])),
-    ("bottleneck", "the processor of b1 was full", scenario(cluster=BUSY, clients=[{**SHOP, "acks": "1"}])),
+    ("bottleneck", "the CPU of b1 was full", scenario(cluster=BUSY, clients=[{**SHOP, "acks": "1"}])),
 ]
 
 

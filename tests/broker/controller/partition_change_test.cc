@@ -67,7 +67,8 @@ TEST(PartitionChange, a_leader_that_goes_is_replaced_by_the_first_in_sync_replic
   EXPECT_EQ(decide({partition_of(1, {1, 2, 3}), {1, 2, 3}, {1, 2, 3}}), "nothing");
   EXPECT_EQ(decide({partition_of(1, {1, 2, 3}), {2, 3}, {2, 3}}), "leader 2 isr[2 3]");
   EXPECT_EQ(decide({partition_of(1, {1, 3}), {3}, {2, 3}}), "leader 3 isr[3] eligible[1]")
-      << "2 is not in sync; 1 has all committed records, because only one replica is left in sync";
+      << "2 is not in the ISR; 1 has all committed records, because only one replica is left in "
+         "sync";
 }
 
 TEST(PartitionChange, who_left_a_small_set_may_lead_until_it_is_large_again) {

@@ -117,6 +117,13 @@ def test_the_variable_may_name_the_wheel(environment):
     subprocess.run([program, "help"], env={"HOME": str(environment), "FAULTLINE": str(program)}, check=True)
 
 
+def test_workers_give_the_results_of_the_native_program(environment, tmp_path):
+    for command in (f"check {_ROOT}/scenarios/first-light.json --seeds 1..5 --jobs 3 --fingerprints",
+                    f"check {_ROOT / _BUG} --seeds 1..40 --jobs 4 --stop-on first --fingerprints"):
+        expected, done = run(_NATIVE, command, tmp_path), run(environment / "bin/faultline", command, tmp_path)
+        assert (done.returncode, done.stdout, done.stderr) == (expected.returncode, expected.stdout, "")
+
+
 def test_files_are_written_through_links(environment, tmp_path):
     (tmp_path / "real").mkdir()
     (tmp_path / "real/a.xml").touch()

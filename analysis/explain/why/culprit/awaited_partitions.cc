@@ -168,16 +168,15 @@ class WaitsDetective : public Detective {
     if (!fate && latest != nullptr && latest->second.sent.before > *partition.proposed_at)
       return owed(
           *partition.proposed_at, name(decided.leader),
-          fmt::format("proposes an in-sync set for {}, gets an answer, and does not propose again",
-                      id));
+          fmt::format("proposes an ISR for {}, gets an answer, and does not propose again", id));
     if (!fate)
       return owed(*partition.proposed_at, name(decided.leader),
-                  fmt::format("has decided to change the in-sync set of {}, and does not send the "
+                  fmt::format("has decided to change the ISR of {}, and does not send the "
                               "proposal to the controllers",
                               id));
     return owed(*partition.proposed_at, "controllers",
-                fmt::format("do not accept the in-sync set that {} proposes for {}{}",
-                            name(decided.leader), id, *fate));
+                fmt::format("do not accept the ISR that {} proposes for {}{}", name(decided.leader),
+                            id, *fate));
   }
 
   std::optional<Decision> uncommitted(const Partition& partition,
@@ -245,7 +244,7 @@ class WaitsDetective : public Detective {
                               name(decided.leader), why_no_copy(follower, decided)));
     if (is_behind && contains(decided.in_sync, follower))
       return owed(std::max(partition.decided_at, *lacks_since), name(decided.leader),
-                  fmt::format("leads {} and does not propose to remove {} from the in-sync set, "
+                  fmt::format("leads {} and does not propose to remove {} from the ISR, "
                               "although it lacks offset {}",
                               id, name(follower), end));
     if (is_behind || !is_sound) return std::nullopt;
@@ -261,9 +260,8 @@ class WaitsDetective : public Detective {
         return step;
     return owed(
         std::max(since, partition.decided_at), name(decided.leader),
-        fmt::format(
-            "leads {} and does not propose to add {} to the in-sync set, although it has caught up",
-            id, name(follower)));
+        fmt::format("leads {} and does not propose to add {} to the ISR, although it has caught up",
+                    id, name(follower)));
   }
 
   std::optional<Decision> unlearnt(int32_t follower, const PartitionDecided& decided,

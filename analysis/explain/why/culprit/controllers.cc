@@ -178,14 +178,13 @@ class ControllersDetective : public Detective {
     if (partition.leader >= 0 && is_in(BrokerDecided::kFenced, partition.leader))
       return fmt::format("let {} lead {}, although it is fenced", name(partition.leader), id);
     if (partition.leader >= 0 && !contains(partition.in_sync, partition.leader))
-      return fmt::format("let {} lead {} without putting it in the in-sync set",
-                         name(partition.leader), id);
+      return fmt::format("let {} lead {} without putting it in the ISR", name(partition.leader),
+                         id);
     if (std::ranges::any_of(partition.in_sync, [](int32_t member) { return member < 0; }))
-      return fmt::format("put a broker that does not exist in the in-sync set of {}", id);
+      return fmt::format("put a broker that does not exist in the ISR of {}", id);
     for (const int32_t member : partition.in_sync)
       if (partition.in_sync.size() > 1 && is_in(BrokerDecided::kFenced, member))
-        return fmt::format("keep {} in the in-sync set of {}, although it is fenced", name(member),
-                           id);
+        return fmt::format("keep {} in the ISR of {}, although it is fenced", name(member), id);
     for (const int32_t member : partition.eligible)
       if (brokers_[member].is_unclean)
         return fmt::format(
@@ -226,12 +225,12 @@ class ControllersDetective : public Detective {
     for (const int32_t member : after.in_sync)
       if (!contains(before.in_sync, member) && member != after.leader &&
           !proposed_.contains({id_of(after), member}))
-        return fmt::format("add {} to the in-sync set of {}, although no leader has proposed that",
+        return fmt::format("add {} to the ISR of {}, although no leader has proposed that",
                            name(member), id);
     for (const int32_t member : after.eligible)
       if (!contains(before.in_sync, member) && !contains(before.eligible, member))
-        return fmt::format("make {} eligible to lead {}, although it was not in sync", name(member),
-                           id);
+        return fmt::format("make {} eligible to lead {}, although it was not in the ISR",
+                           name(member), id);
     if (altered_min_isr_.contains(after.topic)) return {};  // which clears the eligible leaders
     // KIP-966: while too few are in sync, nothing is committed, so an eligible replica stays
     // complete.

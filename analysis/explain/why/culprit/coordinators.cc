@@ -73,7 +73,7 @@ class CoordinatorsDetective : public Detective {
                    const wire::AlterPartitionResponse& response) {
     for (const auto& topic : response.topics)
       for (const auto& each : topic.partitions)
-        if (each.error_code == Error::kNone) judge_decision("an in-sync set");
+        if (each.error_code == Error::kNone) judge_decision("an ISR");
   }
   void on_answered(const wire::AllocateProducerIdsRequest&,
                    const wire::AllocateProducerIdsResponse& response) {

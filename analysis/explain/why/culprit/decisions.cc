@@ -155,7 +155,7 @@ class DecisionReader : public Reader {
       copies.trust(member);
       if (copies.has_all_committed(member)) continue;
       add({.who = "controllers",
-           .what = fmt::format("add {} to the in-sync replicas of {}, although it lacks offset {}, "
+           .what = fmt::format("add {} to the ISR of {}, although it lacks offset {}, "
                                "which is committed",
                                name(member), name_of(event), copies.committed_end() - 1),
            .kind = "in sync without committed records",

@@ -53,10 +53,9 @@ class DroppedReplicasDetective : public Detective {
     if (next != nullptr &&
         now_ns() - std::max(step.time_ns, events_.header(next->index).time_ns) > kSilenceNs)
       return omission(step, member, fmt::format("does not fetch {} beyond offset {}", id, offset));
-    return wrong_step(
-        proposal_.second.index, name(leader),
-        fmt::format("proposes to remove {} from the in-sync set of {}, although it keeps up",
-                    name(member), id));
+    return wrong_step(proposal_.second.index, name(leader),
+                      fmt::format("proposes to remove {} from the ISR of {}, although it keeps up",
+                                  name(member), id));
   }
 
   Decision of_fencing(int32_t member) {
@@ -65,7 +64,7 @@ class DroppedReplicasDetective : public Detective {
       return omission(last, member, "sends no heartbeats to the controllers");
     return wrong_step(
         index_, "controllers",
-        fmt::format("remove {} from the in-sync set of {}, although it sends heartbeats and its "
+        fmt::format("remove {} from the ISR of {}, although it sends heartbeats and its "
                     "leader has not proposed that",
                     name(member), subject_.partition.to_string()));
   }

@@ -75,17 +75,17 @@ class InSyncDetective : public Detective {
           fetched(member, id_of(event), log.led_epoch()) == log.end && !log.batches.empty() &&
           now_ns() - events_.header(log.batches.back().index).time_ns < kKeptUpNs)
         suspect(
-            fmt::format("proposes to remove {} from the in-sync set of {}, although it has just "
+            fmt::format("proposes to remove {} from the ISR of {}, although it has just "
                         "fetched all records",
                         name(member), name_of(event)));
     const bool is_committed = log.watermark() >= log.epoch_start();
     const Offset needed = std::max(log.watermark(), log.epoch_start());
     for (const int32_t member : event.in_sync)
       if (fetched(member, id_of(event), log.led_epoch()) < needed)
-        proposal[member] = this_step(fmt::format(
-            "proposes to add {} to the in-sync set of {}, although {} and {} {}", name(member),
-            name_of(event), position(member, id_of(event), log.led_epoch()),
-            is_committed ? "the high watermark is" : "the epoch starts at", needed));
+        proposal[member] = this_step(
+            fmt::format("proposes to add {} to the ISR of {}, although {} and {} {}", name(member),
+                        name_of(event), position(member, id_of(event), log.led_epoch()),
+                        is_committed ? "the high watermark is" : "the epoch starts at", needed));
   }
 
   void on_sent(const wire::AlterPartitionRequest& request) {
@@ -98,7 +98,7 @@ class InSyncDetective : public Detective {
         open_[{node(), id, asked.leader_epoch}] = asked;
         if (proposal == proposals.end())
           return suspect(fmt::format(
-              "requests the in-sync set {} for epoch {} of {}, which it has not decided to propose",
+              "requests the ISR {} for epoch {} of {}, which it has not decided to propose",
               names(members_of(asked)), asked.leader_epoch, id.to_string()));
         // Only new members have an epoch.
         for (const auto& member : asked.new_isr_with_epochs)
@@ -168,15 +168,15 @@ class InSyncDetective : public Detective {
       if (!contains(event.in_sync, member))
         suspect(fmt::format(
             "commits up to offset {} of {} without waiting for {}, which it has proposed "
-            "for the in-sync set",
+            "for the ISR",
             event.offset - 1, name_of(event), name(member)));
   }
 
   std::string wrong_with(const Uuid& topic, const Asked& asked, const Answer& answer) const {
     const TopicPartition id{cluster_.topic({}, topic), asked.partition_index};
     const std::vector<int32_t> members = members_of(asked);
-    const std::string proposal = fmt::format("the in-sync set {} that {} proposes for {}",
-                                             names(members), client(), id.to_string());
+    const std::string proposal =
+        fmt::format("the ISR {} that {} proposes for {}", names(members), client(), id.to_string());
     if (answer.error_code != Error::kNone) return {};
     if (answer.partition_epoch > asked.partition_epoch + 1 ||
         answer.leader_epoch > asked.leader_epoch + 1)

@@ -137,7 +137,7 @@ class MetadataDetective : public Detective {
       return each.leader < 0 ? "none" : name(each.leader);
     };
     differs("the leader", leader_of(event), leader_of(real));
-    differs("the in-sync set", names(event.in_sync), names(real.in_sync));
+    differs("the ISR", names(event.in_sync), names(real.in_sync));
     differs("the eligible leaders", names(event.eligible), names(real.eligible));
     differs("the leader epoch", event.epoch, real.epoch);
     differs("the partition epoch", event.partition_epoch, real.partition_epoch);

@@ -100,7 +100,7 @@ TEST(Culprit, are_controllers_whose_decisions_do_not_fit_together) {
   EXPECT_BEGINS(after({"orders", 0, 2, 1, 1, {2}, {}, false}, {2, 10, "fenced"}),
                 "controllers let b2 lead");
   EXPECT_BEGINS(after({"orders", 0, 1, 1, 1, {1, 2}, {}, false}, {2, 10, "fenced"}),
-                "controllers keep b2 in the in-sync set");
+                "controllers keep b2 in the ISR");
   EXPECT_BEGINS(after({"orders", 0, 1, 1, 1, {1}, {2}, false}, {2, 11, "fenced"}),
                 "controllers keep b2 eligible");
   EXPECT_BEGINS(after({"orders", 0, -1, 1, 1, {}, {3}, false}, {2, 10, "fenced"}),

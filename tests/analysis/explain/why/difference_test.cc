@@ -51,7 +51,7 @@ Explanation compared(const scenarios::Scenario& scenario, uint64_t runs_max,
 
 TEST(Difference, names_the_wrong_decision) {
   for (const auto& [bug, decision] :
-       {std::pair("b01", "truncates"), std::pair("b07-behind", "to the in-sync replicas of"),
+       {std::pair("b01", "truncates"), std::pair("b07-behind", "to the ISR of"),
         std::pair("b36", "eligible to lead")}) {
     const Explanation told = compared(scenario_in("museum/" + std::string(bug) + "-found.json"), 0);
     ASSERT_TRUE(told.difference->decision) << bug << why_text(told, {});

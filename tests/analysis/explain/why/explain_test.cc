@@ -111,7 +111,7 @@ TEST(Explain, a_lost_name_is_told_beside_the_ack_that_promised_too_much) {
   const std::string text = why_text(told, {});
   EXPECT_NE(step_like(told, "never got the name"), nullptr) << text;
   ASSERT_NE(decision_of(told), nullptr) << text;
-  EXPECT_NE(decision_of(told)->what.find("promises that it is on the platter"), std::string::npos)
+  EXPECT_NE(decision_of(told)->what.find("promises that it is on the disk"), std::string::npos)
       << text;
   ASSERT_FALSE(told.disk.empty()) << text;
   EXPECT_EQ(told.disk.front().where, "the name") << text;

@@ -167,9 +167,8 @@ TEST(CulpritInReplicas, of_a_dropped_replica_is_the_silent_broker_or_the_control
     run.wait(is_silent ? 5 : 0);
     run.add(1, PartitionDecided{"orders", 0, 1, 0, 1, {1, 2}, {}, false});
     run.shows_here();
-    EXPECT_BEGINS(
-        run.culprit("healthy-replica-stays-in-sync"),
-        is_silent ? "b3 sends no heartbeats" : "controllers remove b3 from the in-sync set");
+    EXPECT_BEGINS(run.culprit("healthy-replica-stays-in-sync"),
+                  is_silent ? "b3 sends no heartbeats" : "controllers remove b3 from the ISR");
   }
 }
 

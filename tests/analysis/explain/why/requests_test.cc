@@ -110,7 +110,7 @@ TEST(CulpritInRequests, is_a_controller_that_changes_a_proposal) {
                     .topics = {{kOrders, {{.new_isr_with_epochs = {{1}, {2}}}}}}},
                 {.topics = {{kOrders, {{.isr = accepted, .partition_epoch = 1}}}}});
       },
-      "b3 accepts the in-sync set b1, b2 that b1 proposes for orders-0, but sets it to");
+      "b3 accepts the ISR b1, b2 that b1 proposes for orders-0, but sets it to");
 }
 
 TEST(CulpritInRequests, of_a_wait_is_a_leader_that_does_not_send_its_proposal) {
@@ -120,7 +120,7 @@ TEST(CulpritInRequests, of_a_wait_is_a_leader_that_does_not_send_its_proposal) {
         if (is_wrong) run.add(1, InSyncProposed{"orders", 0, {1, 2}});
         run.wait(6);
       },
-      "b1 has decided to change the in-sync set of orders-0, and does not send",
+      "b1 has decided to change the ISR of orders-0, and does not send",
       {.rule = "sends-acked-in-time"});
 }
 
@@ -170,7 +170,7 @@ TEST(CulpritInRequests, is_a_controller_that_misreads_a_record) {
             3, PartitionDecided{
                    "orders", 0, 1, 0, 5, is_wrong ? std::vector{1} : std::vector{1, 2}, {}, false});
       },
-      "b3 applies the metadata records of orders-0 and gets the in-sync set b1, although");
+      "b3 applies the metadata records of orders-0 and gets the ISR b1, although");
 }
 
 TEST(CulpritInRequests, are_controllers_that_fence_a_broker_between_two_heartbeats) {

@@ -280,7 +280,7 @@ TEST(Triggers, a_fault_hits_the_new_leader_and_one_without_its_trigger_waits) {
 
 TEST(Episodes, mistakes_and_unused_keys_are_named) {
   const std::pair<const char*, const char*> cases[] = {
-      {R"({"episodes": 1, "timeline": [{"at": "1s", "kind": "kill"}]})", "is not played"},
+      {R"({"episodes": 1, "timeline": [{"at": "1s", "kind": "kill"}]})", "is not simulated"},
       {R"({"episodes": 1, "random": {"budget": {"bit_rot": 1}}})", "is left out of episodes"},
       {R"({"timeline": [{"at": "1s", "kind": "kill"}, {"at": "1s", "kind": "kill", "episode": 1}]})",
        "needs an \"episode\""},
