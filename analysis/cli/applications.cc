@@ -302,6 +302,8 @@ std::expected<scenarios::Scenario, Exit> with_applications(scenarios::Scenario s
   }
   const auto found = find_libraries(scenario, console);
   if (!found) return std::unexpected(found.error());
+  if (scenario.host == nullptr && !rights.copy_limit.empty())
+    console.complain("faultline: warning: --copy-limit has no effect without a program (--app)\n");
   return scenario;
 }
 

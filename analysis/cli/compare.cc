@@ -292,7 +292,8 @@ Exit compare(const CompareOptions& options, const Console& console) {
       right = "with " + sides[1].name;
     }
     console.print(difference_text(lines, count, std::move(left), std::move(right)) +
-                  fmt::format("COMPARED  {}  {} seeds\n", sides[0].scenario.name, count) +
+                  fmt::format("COMPARED  {}  {} seed{}\n", sides[0].scenario.name, count,
+                              count == 1 ? "" : "s") +
                   side_text("A", sides[0], console) + side_text("B", sides[1], console) +
                   comparison_text(lines, console));
     const uint64_t needed = search::seeds_needed(lines.size());

@@ -13,6 +13,7 @@
 
 #include "analysis/support/output/text.h"
 #include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/run/derive_plan.h"
 #include "scenarios/harness/schema/sites.h"
 
 namespace faultline::cli {
@@ -26,8 +27,9 @@ struct Injected {
   const sim::PlannedFault* fault;
   sim::FaultEffects effects;
   int64_t at_ns;
-  std::string target;  // empty if no node had the role
-  std::string peers;   // from which it was separated; may be empty
+  std::string target;             // empty if no node had the role
+  std::string peers;              // from which it was separated; may be empty
+  int64_t healed_ns = INT64_MAX;  // when the run ended all faults
 };
 
 std::vector<Injected> injected_in(const scenarios::Scenario& scenario,
@@ -56,6 +58,8 @@ std::vector<Injected> injected_in(const scenarios::Scenario& scenario,
           std::ranges::find(result.episodes, fault.episode, &scenarios::PlayedEpisode::number);
       if (episode == result.episodes.end()) continue;
       each.at_ns = std::max(each.at_ns, episode->began_ns + fault.at.ns);
+    } else {
+      each.healed_ns = (result.begin + scenario.time).ns;
     }
     if (fault.waits_for_role()) {
       each.target.clear();
@@ -79,7 +83,12 @@ std::string verb_of(const Injected& each) {
     case kPowerLoss: return "lost power";
     case kStop: return "shut down cleanly";
     case kPause: return "paused";
-    case kPartition: return each.peers.empty() ? "cut off" : "cut off from " + each.peers;
+    case kPartition:
+      return fmt::format("cut off{}{}{}", each.peers.empty() ? "" : " from ", each.peers,
+                         fault.one_way ? " in one direction" : "");
+    case kLinkSlow:
+      return each.peers.empty() ? "had slow links" : "had a slow link to " + each.peers;
+    case kDiskStall: return "had a stalled disk";
     case kDiskFull: return "had a full disk";
     case kDiskReplaced: return "got an empty disk";
     case kDiskSlow: return "had a slow disk";
@@ -93,37 +102,42 @@ std::string remark_of(const Injected& each) {
   const sim::PlannedFault& fault = *each.fault;
   const uint32_t parameters = sim::traits(fault.kind).parameters;
   if (each.effects.count == 0) return ", without effect";
-  if ((parameters & sim::kTakesRestartAfter) != 0)
-    return fault.restart_after ? ", down for " + length_text(fault.restart_after->ns)
-                               : ", down until the end";
-  if ((parameters & sim::kTakesFor) == 0) return {};
-  return fault.duration.ns > 0 ? " for " + length_text(fault.duration.ns) : " until the end";
+  const bool is_down = (parameters & sim::kTakesRestartAfter) != 0;
+  if (!is_down && (parameters & sim::kTakesFor) == 0) return {};
+  const std::string_view verb = is_down ? ", down" : "";
+  const bool has_end = is_down ? fault.restart_after.has_value() : fault.duration.ns > 0;
+  const Duration length = is_down ? fault.restart_after.value_or(Duration{}) : fault.duration;
+  if (has_end && length.ns <= each.healed_ns - each.at_ns)
+    return fmt::format("{} for {}", verb, length_text(length.ns));
+  return fmt::format("{} until {}", verb,
+                     each.healed_ns == INT64_MAX ? "the end of its episode"
+                                                 : length_text(each.healed_ns) + " (until.time)");
 }
 
 // Describes successive faults that differ only in their targets and times.
-std::string sentence_of(std::span<const Injected> alike) {
+std::string sentence_of(std::span<const Injected> alike, const check::Timeline& timeline) {
   std::vector<std::string> targets;
   std::vector<std::string> times;
   const auto add = [](std::vector<std::string>& list, std::string text) {
     if (std::ranges::count(list, text) == 0) list.push_back(std::move(text));
   };
   for (const Injected& each : alike) {
-    add(targets, each.target.empty() ? "the " + each.fault->role : each.target);
+    const std::string& role = each.fault->role;
+    add(targets, each.target.empty() ? "the " + role
+                 : role.empty()      ? each.target
+                                     : fmt::format("{} ({})", each.target, role));
     add(times, length_text(each.at_ns));
   }
-  return fmt::format("{} {} at {}{}", check::list_text(targets), verb_of(alike.front()),
+  return fmt::format("{} {} at {}{}", report::nodes_text(timeline, targets), verb_of(alike.front()),
                      check::list_text(times), remark_of(alike.front()));
-}
-
-std::string failed_requests_text(size_t count) {
-  return fmt::format("{} request{} failed on demand", grouped(count), count == 1 ? "" : "s");
 }
 
 std::string failed_requests_table(const scenarios::RunResult& result) {
   constexpr size_t kShown = 10;  // `--json` lists all
   const size_t count = result.failed_requests.size();
   if (count == 0) return {};
-  std::string text = fmt::format("  errors    {}\n", failed_requests_text(count));
+  std::string text = fmt::format("  errors    {} request{} failed on demand\n", grouped(count),
+                                 count == 1 ? "" : "s");
   for (const scenarios::FailedRequest& each : result.failed_requests | std::views::take(kShown))
     text += fmt::format("            {:>9}  {:<6} {} of {}: {}\n", moment_text(each.at.ns),
                         each.broker, each.api, each.client, each.error);
@@ -161,7 +175,7 @@ report::OutcomeLine faults_line(const scenarios::Scenario& scenario,
       return verb_of(each) != verb_of(*first) || remark_of(each) != remark_of(*first) ||
              each.fault->waits_for_place() || first->fault->waits_for_place();
     });
-    parts.push_back(sentence_of({first, last}));
+    parts.push_back(sentence_of({first, last}, result.report.timeline));
     const sim::PlannedFault& fault = *first->fault;
     if (fault.waits_for_place() && !fault.struck.empty())
       parts.back() += ", " + fault.struck;
@@ -171,11 +185,15 @@ report::OutcomeLine faults_line(const scenarios::Scenario& scenario,
   }
   if (first != all.end()) parts.push_back(fmt::format("{} more", all.end() - first));
   if (!result.failed_requests.empty())
-    parts.push_back(failed_requests_text(result.failed_requests.size()));
+    parts.push_back(fmt::format("injected errors in {} request{}",
+                                grouped(result.failed_requests.size()),
+                                result.failed_requests.size() == 1 ? "" : "s"));
   std::string text = parts.empty() ? "none" : fmt::format("{}", fmt::join(parts, "; "));
   if (!all.empty() && !scenario.faults.timeline.empty() && scenario.faults.episodes == 0 &&
       result.begin.ns > 0)
-    text += fmt::format(" (the file's times, plus {} of start-up)", length_text(result.begin.ns));
+    text += fmt::format(" (times include {} of start-up)", length_text(result.begin.ns));
+  if (const size_t count = scenario.operations.size(); count > 0)
+    text += fmt::format("; {} administrative operation{}", count, count == 1 ? "" : "s");
   return {"FAULTS", std::move(text)};
 }
 

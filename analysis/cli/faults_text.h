@@ -12,7 +12,7 @@ namespace faultline::cli {
 
 std::string moment_text(int64_t ns);  // "13.000s"
 
-// Returns the line FAULTS: "b1 killed at 13 s for 20 s (the file's times, plus 3 s of start-up)".
+// Returns the line FAULTS: "b1 killed at 13 s, down for 20 s (times include 3 s of start-up)".
 report::OutcomeLine faults_line(const scenarios::Scenario& scenario,
                                 const scenarios::RunResult& result);
 // Lists each fault with its effects, and the first requests that failed on demand.

@@ -71,14 +71,18 @@ bool takes_files(const CLI::App& verb) {
 }
 
 // Names the verbs for which `is_wanted` holds, as in " (`check`, `compare` take it)". Empty if
-// there are none, or more than five.
+// there are none.
 template <class Wanted>
 std::string others_text(const CLI::App& app, Wanted is_wanted, std::string_view what) {
   constexpr size_t kNamed = 5;
   Names found;
   for (const CLI::App* verb : verbs_of(app))
     if (is_wanted(*verb)) found.push_back(fmt::format("`{}`", verb->get_name()));
-  if (found.empty() || found.size() > kNamed) return {};
+  if (found.empty()) return {};
+  if (found.size() > kNamed) {
+    found.resize(kNamed - 1);
+    found.back() += " and others";
+  }
   return fmt::format(" ({} take{} {})", fmt::join(found, ", "), found.size() == 1 ? "s" : "", what);
 }
 
@@ -220,9 +224,14 @@ constexpr Label kLabels[] = {
     {"RUN", "The scenario, its seed, and a hash of all events that identifies the run."},
     {"RUNS", "The number of seeds, and whether they ended as the scenario expects."},
     {"REPAIR", "A setting against a harm, and its effect when simulated with the same faults."},
+    {"COMPARED", "The scenario and the number of seeds with which `compare` ran both sides."},
+    {"SHRUNK", "How much smaller `shrink` has made the scenario."},
+    {"REPRODUCED", "`reproduce` found a scenario with your symptom; otherwise NOT REPRODUCED."},
     {"SOUND", "`review` found no weakness."},
     {"WEAK", "`review` found a failure that the deployment or service does not survive."},
     {"ACCEPTED", "`review` found only weaknesses that --accept allows."},
+    {"NO WORSE", "`review --base` found only weaknesses that the base has, too."},
+    {"UNREADABLE", "Input that `review` could not use, with its file and line."},
     {"UNKNOWN", "`review` could not read or measure something, so it gives no verdict."},
     {"ROLLOUT", "`review --base` simulated the restarts that a change needs."},
     {"UNCHANGED", "A change does not alter the settings that `review --base` simulates."},

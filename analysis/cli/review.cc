@@ -16,6 +16,7 @@
 #include "analysis/cli/processors.h"
 #include "analysis/cli/review_options.h"
 #include "analysis/cli/service_options.h"
+#include "analysis/cli/source.h"
 #include "analysis/cli/waiting_line.h"
 #include "analysis/deployment/identity.h"
 #include "analysis/deployment/machine/base.h"
@@ -433,6 +434,14 @@ Exit review_verb(const ReviewOptions& options, const Console& console) {
       (options.paths.empty() || std::ranges::count(options.paths, "-") > 0))
     return refuse(console, Exit::kBadUsage,
                   "--base and --patch need files or folders, and not the standard input")
+        .error();
+  if (const auto run = std::ranges::find_if(options.paths, is_recorded_run);
+      run != options.paths.end())
+    return refuse(console, Exit::kBadUsage,
+                  fmt::format("{0} is a recorded run; `faultline why {0}` explains it, and "
+                              "`faultline lint --canonical {0}` "
+                              "prints its scenario, which `review` reads",
+                              shell_quoted(*run)))
         .error();
   Supplied supplied;
   auto& [sets, labels, accepted] = supplied;

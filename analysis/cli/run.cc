@@ -261,7 +261,8 @@ Exit replay(const ReplayOptions& options, const Console& console) {
     const Error& error = recorded_run.error();
     const bool is_scenario = options.run.ends_with(".json") || options.run.ends_with(".yaml") ||
                              options.run.ends_with(".yml");
-    console.complain(fmt::format("faultline: {}: {}{}\n", options.run, error.to_string(),
+    console.complain(fmt::format("faultline: {}: {}{}\n", options.run,
+                                 is_scenario ? error.detail : error.to_string(),
                                  is_scenario ? "; `faultline run` runs a scenario" : ""));
     return error.code == ErrorCode::kNotFound ? Exit::kNoInput : Exit::kBadUsage;
   }

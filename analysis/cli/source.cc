@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/source.h"
 
+#include <filesystem>
+
 #include <fmt/format.h>
 
 #include "analysis/cli/file_bytes.h"
@@ -100,6 +102,12 @@ std::expected<Source, Exit> read_source(const std::string& path, const Console& 
     for (const std::string& warning : plan->warnings)
       console.complain(fmt::format("faultline: warning: {}: {}\n", path, warning));
   return std::move(*source);
+}
+
+bool is_recorded_run(const std::string& path) {
+  std::error_code error;
+  return path != "-" && std::filesystem::is_regular_file(path, error) &&
+         sim::decode_run(as_bytes(read_file(path).value_or(""))).has_value();
 }
 
 std::expected<void, Exit> require_scenario(const Source& source, const Console& console) {

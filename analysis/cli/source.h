@@ -30,6 +30,9 @@ struct Source {
 // exit code.
 std::expected<Source, Exit> read_source(const std::string& path, const Console& console);
 
+// Returns whether a path names a regular file with a recorded run.
+bool is_recorded_run(const std::string& path);
+
 // Prints the objection of a source, if it has one, and returns the exit code.
 std::expected<void, Exit> require_scenario(const Source& source, const Console& console);
 

@@ -154,10 +154,10 @@ std::string models_text(const scenarios::Scenario& scenario, const Console& cons
     models.push_back(rules.starts_with("kafka-") ? fmt::format("Kafka {}", rules.substr(6))
                                                  : "Faultline's own rules");
   if (!std::ranges::all_of(scenario.clients, &scenarios::Client::is_program))
-    models.emplace_back("Java's clients");
+    models.emplace_back("the Java clients");
   const std::string text = fmt::format("{}{}-v shows each client and fault",
                                        fmt::join(models, " with "), models.empty() ? "" : "; ");
-  return outcome_text({{models.empty() ? "details" : "models", text}}, console);
+  return outcome_text({{models.empty() ? "details" : "assumes", text}}, console);
 }
 
 std::string rules_text(const scenarios::Scenario& scenario, const Console& console,

@@ -5,6 +5,7 @@
 
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/writer.h"
+#include "scenarios/harness/schema/yaml_text.h"
 
 namespace faultline::cli {
 namespace {
@@ -65,7 +66,8 @@ bool is_written_as(Content content, std::string_view text) {
     case Content::kJunit:
       return text.starts_with("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"");
     case Content::kPage: return is_page(text);
-    case Content::kScenario: return is_own_json(text, "version");
+    case Content::kScenario:
+      return is_own_json(text, "version") || scenarios::is_written_yaml(text);
     case Content::kFaultPlan: return is_own_json(text, "seed");
     case Content::kProfile: return is_own_json(text, "notes");
     case Content::kReview:

@@ -78,7 +78,7 @@ def play(program: str) -> Day:
         if each["kind"] == "log.appended" and each["time_ns"] < END_S * 1e9:
             log = logs.setdefault(each["node_name"], [])
             log += [each["time_ns"] / 1e9] * (each["payload"]["batch"]["last_offset"] + 1 - len(log))
-    result = [(line["label"], line["text"]) for line in told["outcome"]]
+    result = [(line["title"], line["text"]) for line in told["outcome"]]
     return Day(logs, takes_over["payload"]["end_offset"], cut / 1e9, died / 1e9, takes_over["node_name"], takes_over["time_ns"] / 1e9,
                told["lost"], [*result, ("RUN", f"seed {told['seed']} replays it, event for event")])
 

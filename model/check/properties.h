@@ -200,7 +200,8 @@ inline constexpr Property kProperties[] = {
     {"A1", "applications end as expected",
      "A user's program ends with the exit code that the scenario expects.", "expected-exit"},
     {"A2", "outages stay within your limits",
-     "Writes and reads wait no longer, and no more records are lost, failed or duplicated, than "
+     "Writes and reads wait no longer, and no more records are lost, unacknowledged or duplicated, "
+     "than "
      "the scenario expects.",
      "within-limits"},
     {"Ep1", "recovery after each episode",

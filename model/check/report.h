@@ -41,7 +41,8 @@ struct CheckReport {
   std::optional<Failover> failover;
   std::set<std::string> warnings;  // what the run has left out
   int64_t lag_max_ns = 0;          // from the ack of a record to its read
-  int64_t settle_ns = 0;           // until.settle
+  ShortWaits short_waits;
+  int64_t settle_ns = 0;  // until.settle
 
   uint64_t sends = 0;
   uint64_t acked = 0;

@@ -213,6 +213,7 @@ void CheckSuite::measure(CheckReport& report) const {
   }
   report.evidence = account_->evidence();
   report.lag_max_ns = waits.lag_max_ns;
+  report.short_waits = waits.short_waits;
   report.stalls = stalls_->explain(waits);
   tasks_->add_to(report.stalls);
   report.sends -= records.clients[kBookkeeper].acked;

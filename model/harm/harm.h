@@ -63,7 +63,7 @@ inline constexpr std::array kHarmKinds = {
              {"lost_max", "losses-within-limit", "producers", "lost"},
              "lost", "lost", "lose records", Rank::kLoss, "H2"},
     HarmKind{&Harm::refused, "refused", "REFUSED", "record", "that failed or whose outcome is unknown",
-             {"refused_max", "refusals-within-limit", "producers", "not acknowledged"},
+             {"refused_max", "refusals-within-limit", "producers", "left unacknowledged"},
              "refused", "refused", "fail to send records", Rank::kFailure},
     HarmKind{&Harm::doubled, "doubled", "DOUBLED", "record", "duplicated in the log",
              {"duplicates_max", "duplicates-within-limit", "producers", "duplicated"},

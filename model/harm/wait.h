@@ -23,6 +23,12 @@ struct LeastWaits {
   int64_t lag_ns = kStallMinNs;
 };
 
+// The longest waits that were too short to be reported.
+struct ShortWaits {
+  int64_t write_ns = 0;
+  int64_t read_ns = 0;
+};
+
 struct Refusals {
   uint64_t refused = 0;  // records
   uint64_t in_doubt = 0;

@@ -102,9 +102,14 @@ void Waits::keep(const Line& line, int64_t to_ns, bool is_endless) {
   if (line.is_inferred && line.activity == Activity::kWrites && length_ns >= kSecondNs)
     counts_.seen_writes[line.number].push_back({line.since_ns, length_ns});
   const std::array least_ns{least_.write_ns, least_.read_ns, kStallMinNs};
-  if (length_ns - commit_delay_of(line) <
-      std::max(line.least_ns, least_ns[static_cast<size_t>(line.activity)]))
+  const int64_t own_ns = length_ns - commit_delay_of(line);
+  if (own_ns < line.least_ns) return;
+  if (own_ns < least_ns[static_cast<size_t>(line.activity)]) {
+    auto& [write_ns, read_ns] = counts_.short_waits;
+    if (line.activity == Activity::kWrites) write_ns = std::max(write_ns, own_ns);
+    if (line.activity == Activity::kReads) read_ns = std::max(read_ns, own_ns);
     return;
+  }
   const bool is_by_commits = line.basis == Line::Basis::kCommits;
   // A program that sends no commit may simply have none to send.
   const bool is_pause = line.activity == Activity::kCommits && line.setup->is_program &&

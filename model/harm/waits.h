@@ -19,6 +19,7 @@ struct WaitCounts {
   std::vector<Wait> waits;
   std::map<std::string, Silences> silences;  // by client; the members of a group share theirs
   int64_t lag_max_ns = 0;                    // between the ack of a record and its read
+  ShortWaits short_waits;
   // What the traffic of programs cannot show, by client.
   std::map<std::string, int64_t> unsure_reads_ns;  // it has stopped to fetch or commit
   std::vector<Wait> pauses;  // a regular program has sent nothing: it was blocked, or it was idle

@@ -76,6 +76,8 @@ void merge_reports(CheckReport other, CheckReport& report) {
         &R::offsets_reused, &R::faults, &R::faults_overlapping, &R::malformed_events})
     report.*count += other.*count;
   report.lag_max_ns = std::max(report.lag_max_ns, other.lag_max_ns);
+  report.short_waits = {std::max(report.short_waits.write_ns, other.short_waits.write_ns),
+                        std::max(report.short_waits.read_ns, other.short_waits.read_ns)};
   if (other.untested.empty()) report.untested.clear();
   append_all(other.doubts, report.doubts);
   for (PropertyResult& result : other.properties) add_result(std::move(result), report.properties);

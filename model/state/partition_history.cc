@@ -29,7 +29,10 @@ LossJudgement judge_loss(const LossCauses& causes, Offset offset, const Slot& sl
             "the leader had become the only in-sync replica, and lost data (min.insync.replicas=1)",
             kSingleCopy, "min.insync.replicas", slot.is_single_copy ? slot.broker_ack : 0};
   if (are_copies_lost && (causes.disks_lost || slot.promises_flush))
-    return {true, "each in-sync replica had its disk damaged or replaced (replication.factor)",
+    return {true,
+            causes.replicas == 1
+                ? "the only replica had its disk damaged or replaced (replication.factor=1)"
+                : "each in-sync replica had its disk damaged or replaced (replication.factor)",
             kCopiesLost, "replication.factor"};
   if (are_copies_lost)
     return by_ack(

@@ -89,7 +89,7 @@ class Drivers(Case):
         for library in LIBRARIES if REPEATS_ALL else ["librdkafka"]:
             with self.subTest(library):
                 _, text = self.call("run", played, "--clients", library, "--app-output", "printed.txt")
-                self.assertRegex(text, "PROMISES kept")
+                self.assertRegex(text, r"RESULT passed \(exit 0\): no harm")
                 lines = [line.split()[2:] for line in (self.folder / "printed.txt").read_text().splitlines()]
                 self.assertAlmostEqual(120, sum(each[:2] == ["shop", "send"] for each in lines), delta=20)
                 own = "".join(each[1][0] for each in lines if each[0] == "shop" and each[1] in ("send", "committed", "aborted"))

@@ -102,11 +102,11 @@ class Reads(unittest.TestCase):
     def test_a_program_that_commits_once_a_minute_has_no_harm(self):
         for seconds in (55, 135):
             played = world(seconds=seconds, clients=[SHOP], topics=SINGLE, expect={"skipped_max": 0, "read_silence_max": "10s"})
-            self.assertIn("PROMISES kept", run(played, "committing_reader.py 60 inf")["text"])
+            self.assertIn("PROMISES passed: no harm", run(played, "committing_reader.py 60 inf")["text"])
 
     def test_an_assignment_by_topic_ids_breaks_no_promise(self):
         result = run(world(seconds=10, clients=[SHOP]), "new_protocol.py")
-        self.assertIn("PROMISES kept", result["text"])
+        self.assertIn("PROMISES passed: no harm", result["text"])
 
     def test_a_former_leader_may_answer_as_a_follower(self):
         for seed in "123":
@@ -119,7 +119,7 @@ class Reads(unittest.TestCase):
         acked = result["account"]["shop"]["acked"]
         self.assertEqual([{"group": name, "topic": "orders", "read": acked, "read_again": 0} for name in ("archive", "search")],
                          result["app"]["parts"])
-        self.assertIn("PROMISES kept", result["text"])
+        self.assertIn("PROMISES passed: no harm", result["text"])
 
 
 class Ends(unittest.TestCase):

@@ -99,16 +99,16 @@ def durability() -> Shown:
         return {"kind": kind, "node": node, "at": "20s", "restart_after": "3s"} | ({"keep": 0} if kind == "power_loss" else {})
 
     killed = play(brokers=1, copies=1, both=1, faults=[machine("kill")])
-    yield "1 copy, the process dies", lost(killed)
+    yield "1 replica, the process dies", lost(killed)
     dark = play(brokers=1, copies=1, both=1, faults=[machine("power_loss")])
-    yield "1 copy, the machine loses power", lost(dark)
+    yield "1 replica, the machine loses power", lost(dark)
     one = play(faults=[machine("power_loss")])
-    yield "3 copies, one machine loses power", lost(one)
+    yield "3 replicas, one machine loses power", lost(one)
     all_dark = play(faults=[machine("power_loss", node) for node in ("b1", "b2", "b3")])
-    yield "3 copies, all lose power at once", lost(all_dark)
+    yield "3 replicas, all lose power at once", lost(all_dark)
     flushed = play(faults=[machine("power_loss", node) for node in ("b1", "b2", "b3")], topics={"orders": {
         "replication": 3, "config": {"min.insync.replicas": 2, "flush.messages": 1}}})
-    yield "3 copies, all lose power, flush.messages=1", lost(flushed)
+    yield "3 replicas, all lose power, flush.messages=1", lost(flushed)
     assert killed.account["p"]["lost"] == one.account["p"]["lost"] == flushed.account["p"]["lost"] == 0
     assert min(dark.account["p"]["lost"], all_dark.account["p"]["lost"]) > 0
 
@@ -118,9 +118,9 @@ def availability() -> Shown:
     def dies(*nodes: str) -> list[dict[str, Any]]:
         return [{"kind": "kill", "node": node, "at": "10s", "restart_after": "40s"} for node in nodes]
 
-    runs = {"3 copies, their leader dies for 40 s": play(faults=dies("b1"), until="60s"),
-            "1 copy, its broker dies for 40 s": play(brokers=1, copies=1, both=1, faults=dies("b1"), until="60s"),
-            "3 copies, min.insync.replicas=3, a follower dies": play(both=3, faults=dies("b3"), until="60s")}
+    runs = {"3 replicas, their leader dies for 40 s": play(faults=dies("b1"), until="60s"),
+            "1 replica, its broker dies for 40 s": play(brokers=1, copies=1, both=1, faults=dies("b1"), until="60s"),
+            "3 replicas, min.insync.replicas=3, a follower dies": play(both=3, faults=dies("b3"), until="60s")}
     for what, run in runs.items():
         yield what, waited(run)
     silences = [run.account["p"]["longest_silence_ms"] for run in runs.values()]
@@ -143,7 +143,7 @@ def acknowledgement() -> Shown:
     for both in (1, 2):
         run = play(both=both, faults=alone, until="80s", **APART)
         results[both] = run.account["p"]["lost"]
-        yield f"acks=all, min.insync.replicas={both}, only 1 of 3 copies is left, and loses power", lost(run)
+        yield f"acks=all, min.insync.replicas={both}, only 1 of 3 replicas is left, and loses power", lost(run)
     assert results[1] > 0 == results[2]
 
 
@@ -169,7 +169,7 @@ def once() -> Shown:
     run = play(reader=member, faults=dies, until="80s")
     again = run.account["c1"]["read_again"]
     assert again > 0
-    yield "a reader dies and comes back", f"{again:,} records are processed twice"
+    yield "a consumer dies and comes back", f"{again:,} records are processed twice"
     exactly = fl.run("scenarios/exactly-once.json", seed=1)
     doubled = [finding for finding in exactly.findings if finding.kind == "violation"]
     assert exactly.verdict == "held" and not doubled
@@ -183,7 +183,7 @@ def offsets() -> Shown:
     run = play(reader=member, faults=away, until="60s")
     reader = run.account["c1"]
     assert reader["skipped"] == reader["read_again"] == 0
-    yield "a reader is away for 20 s", f"{reader['skipped']} records skipped, {reader['read_again']} read again"
+    yield "a consumer is away for 20 s", f"{reader['skipped']} records skipped, {reader['read_again']} reprocessed"
     short = {"orders": {"replication": 3, "config": {"retention.ms": 5000, "segment.ms": 2000, "min.insync.replicas": 2}}}
     run = play(reader=member, faults=away, until="60s", topics=short,
                cluster={"brokers": ["b1", "b2", "b3"], "config": {"log.retention.check.interval.ms": 1000, "log.initial.task.delay.ms": 0}})
@@ -193,7 +193,7 @@ def offsets() -> Shown:
 
 
 def carries(partitions: int, brokers: int, batch: str = "16KiB") -> float:
-    """Returns the throughput in MB/s that the busiest broker allows, with three copies, on the machines of the profile."""
+    """Returns the throughput in MB/s that the busiest broker allows, with three replicas, on the machines of the profile."""
     def line(number: int) -> str:
         replicas = ",".join(str((number + place) % brokers + 1) for place in range(3))
         return f"Topic: orders Partition: {number} Leader: {number % brokers + 1} Replicas: {replicas} Isr: {replicas}\n"
@@ -309,7 +309,7 @@ def secrecy() -> Shown:
         run = play(brokers=copies, faults=rot, topics={"orders": {"replication": copies, "config": {
             "min.insync.replicas": (copies + 1) // 2, "flush.messages": 1}}})
         assert run.verdict == "held"
-        yield f"bits flip on the disk of 1 of {copies}", f"no reader gets a wrong record; {lost(run)}"
+        yield f"bits flip on the disk of 1 of {copies}", f"no consumer gets a wrong record; {lost(run)}"
 
 
 @claim(16)

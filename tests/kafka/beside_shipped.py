@@ -188,7 +188,7 @@ def counts_of(outcome: Json) -> dict[str, float]:
 
 def waits_of(outcome: Json) -> dict[str, float]:
     return {**{what: ms / 1000 for what, (ms, _) in outcome["stalls"].items()},
-            **{f"silence of {name}": ms / 1000 for name, ms in outcome["silences"].items()}}
+            **{f"stall of {name}": ms / 1000 for name, ms in outcome["silences"].items()}}
 
 
 def figures(ours: list[Json], real: Json) -> list[Figure]:
@@ -244,7 +244,7 @@ def judge(options: argparse.Namespace, case: Case, real: Json) -> list[str]:
     if "failed" in ours[-1]:
         return [f"not played: {ours[-1]['failed']}", "", ""]
     found, alike = outside(ours, real), share_alike(ours)
-    main = [str(each) for each in figures(ours, real) if each.name in ("lost", "writes", "silence of consumers") and each.high]
+    main = [str(each) for each in figures(ours, real) if each.name in ("lost", "writes", "stall of consumers") and each.high]
     return ["differ" if found else "agree" if alike >= 0.5 else "too noisy", f"{int(alike * 100)}%", "; ".join(found or main)]
 
 

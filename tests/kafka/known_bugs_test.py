@@ -37,7 +37,7 @@ BUGS = {
                  Outcome("4.0.2", [r"late +300 read", (r"(?s)b2  TRACE [^\n]*assignedPartitions=\S+ partitions=\[0, 1\]"
                                                        r"(?:(?!CurrentMemberAssignmentKey).)*[^\n]*assignedPartitions=\S+ partitions=\[1\]")])),
     "20115": Bug(Outcome("4.1.0", [r"Failed to unload metadata .*NotLeaderOrFollowerException"]),
-                 Outcome("4.2.0", [r"PROMISES +(kept|none broken)"])),
+                 Outcome("4.2.0", [r"RESULT +passed"])),
     "20310": Bug(Outcome("4.0.2", [r"rejected: INVALID_PRODUCER_ID_MAPPING"]),
                  Outcome("4.4.0", [r"reached epoch 32765", r"Shutdown broker because all log dirs", r"4 sent, 4 acked"])),
 }
@@ -46,7 +46,7 @@ BUGS = {
 def play(faultline: pathlib.Path, ticket: str, release: str, folder: pathlib.Path) -> str:
     """Returns the result of a complete run, followed by what its programs printed."""
     log = folder / f"{ticket}-{release}.log"
-    done = subprocess.run([faultline, "run", f"tests/kafka/known_bugs/{ticket}.json", "--brokers", f"kafka-{release}", "--allow-commands",
+    done = subprocess.run([faultline, "run", "-v", f"tests/kafka/known_bugs/{ticket}.json", "--brokers", f"kafka-{release}", "--allow-commands",
                            "--app-output", log], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=900)
     log.with_suffix(".txt").write_text(done.stdout, encoding="utf-8")
     if re.search("was not found; |no `java`|needs Linux|SYS_PTRACE", done.stdout):
@@ -61,7 +61,7 @@ def problems(bug: Bug, affected: str, fixed: str) -> list[str]:
     """Each release must show its signs. The fixed one must show none of the bug, and break no promise."""
     missing = [f"{outcome.release} does not show: {sign}" for outcome, text in ((bug.affected, affected), (bug.fixed, fixed))
                for sign in outcome.signs if not re.search(sign, text)]
-    return missing + [f"{bug.fixed.release} shows: {sign}" for sign in (*bug.affected.signs, "PROMISES +broken") if re.search(sign, fixed)]
+    return missing + [f"{bug.fixed.release} shows: {sign}" for sign in (*bug.affected.signs, "RESULT +failed") if re.search(sign, fixed)]
 
 
 def main() -> int:

@@ -80,7 +80,7 @@ class Slow(unittest.TestCase):
         wait = ("from ctypes import *; call, aio = CDLL(None).syscall, c_ulong(); call(206, 1, byref(aio)); "
                 "call(208, aio, 1, 1, create_string_buffer(32), None)")
         done = run(f"{FAULTLINE}-broker --config /tmp/server.properties & sleep 2; {sys.executable} -c '{wait}'", {})
-        self.assertRegex(done.stdout, "PROMISES +not tested: b1 has reached a limit of the simulator: it waits in system call")
+        self.assertRegex(done.stdout, "RESULT +not tested \\(exit 2\\): b1 has reached a limit of the simulator: it waits in system call")
         self.assertEqual(2, done.returncode)
 
 

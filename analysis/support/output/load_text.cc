@@ -141,12 +141,12 @@ OutcomeLines load_lines(const check::CheckReport& report) {
 std::string scale_text(const check::Scale& scale) {
   const int64_t most = scale.most();
   std::string text =
-      fmt::format("1 simulated byte models {}", grouped(static_cast<uint64_t>(scale.weight)));
+      fmt::format("1 byte models {} real ones", grouped(static_cast<uint64_t>(scale.weight)));
   if (most > 1) {
     std::vector<std::string> topics;
     for (const auto& [topic, own] : scale.topics)
       if (own == most) topics.push_back(topic);
-    text = fmt::format("1 record of {} models {}", check::list_text(topics),
+    text = fmt::format("1 record of {} models {} real ones", check::list_text(topics),
                        grouped(static_cast<uint64_t>(most)));
   }
   text += ", so counts and times are estimates. Not simulated: latencies below a second";

@@ -45,7 +45,12 @@ std::string failure_text(const check::CheckReport& report) {
   std::string text = fmt::format("the guarantee \"{}\" was violated", first->name);
   if (first->id == "A1") text = "a program or its check did not end as expected";
   if (first->id == "A2") text = report.property("A2")->findings.front().observed;
-  if (violated.size() > 1) text += fmt::format(", and {} more", violated.size() - 1);
+  size_t failures = violated.size();
+  if (const auto exceeded =
+          std::ranges::count(report.limits, true, &check::MeasuredLimit::is_exceeded);
+      first->id == "A2" && exceeded > 1)
+    failures += static_cast<size_t>(exceeded) - 1;
+  if (failures > 1) text += fmt::format("; {} more failed", failures - 1);
   return "failed: " + text;
 }
 
@@ -76,8 +81,8 @@ std::string excuse_text(const check::CheckReport& report) {
                   fmt::format("{}s", check::kStallMinNs / check::kSecondNs));
   }
   if (worst != nullptr)
-    return text(fmt::format("{} has no limit", check::title_of(worst->label)), worst->limit.key,
-                "0");
+    return text(fmt::format("you set no limit for {}", check::title_of(worst->label)),
+                worst->limit.key, "0");
   return report.limits.empty() ? "no guarantee was violated"
                                : "no guarantee was violated, and all limits were met";
 }

@@ -63,7 +63,7 @@ std::string effect_text(const Stall& stall, bool has_start) {
   if (stall.is_endless)
     text += " until the end";
   else if (stall.outlasts_faults && !stall.is_backlog)
-    text += " until the run healed all faults (until.time)";
+    text += ", and still when the faults ended (until.time)";
   else if (stall.is_backlog)
     text += fmt::format(" to {}.{} s", stall.to_ns() / check::kSecondNs,
                         stall.to_ns() / 100'000'000 % 10);
@@ -93,7 +93,9 @@ int64_t fault_before(const Stall& stall, const check::Timeline& timeline) {
 }
 
 bool has_cause(const Stall& stall, const check::Cause& cause) {
-  return std::ranges::count(stall.causes, cause.root, &check::Cause::root) > 0;
+  return std::ranges::any_of(stall.causes, [&](const check::Cause& each) {
+    return each.root == cause.root || each.text == cause.text;
+  });
 }
 
 bool have_one_fault(const Stall& a, const Stall& b, const check::Timeline& timeline) {

@@ -54,9 +54,17 @@ class LimitChecks {
     int64_t most;  // -1: no limit
   };
 
+  // Formats a time that is compared with a limit. It has more digits if the two would look equal.
+  static std::string beside(int64_t ns, Duration limit) {
+    const std::string text = check::length_text(ns);
+    return ns > limit.ns && text == check::length_text(limit.ns)
+               ? fmt::format("{}.{:03} s", (ns + 999'999) / check::kSecondNs,
+                             (ns + 999'999) / 1'000'000 % 1000)
+               : text;
+  }
   void note_time(std::string_view key, Duration limit, int64_t measured_ns) {
     report_.limits.push_back({std::string(key), check::length_text(limit.ns),
-                              check::length_text(measured_ns), measured_ns > limit.ns});
+                              beside(measured_ns, limit), measured_ns > limit.ns});
   }
   // A value above its limit is at least a lower bound, so it stays.
   void doubt_limit(std::string_view key, std::string doubt) {
@@ -67,20 +75,6 @@ class LimitChecks {
   std::string_view key_of(uint64_t Harm::* count) const {
     return expect_.harm_max[count] == limit_of(count) ? check::kind_of(count).limit.key
                                                       : "permitted_loss";
-  }
-  // Returns the longest wait of a consumer that was too short to be reported as a stall.
-  int64_t longest_short_wait_ns(Duration limit) const {
-    int64_t longest_ns = 0;
-    const auto add = [&](const check::Silence& wait) {
-      if (!wait.is_age && wait.length_ns <= limit.ns)
-        longest_ns = std::max(longest_ns, wait.length_ns);
-    };
-    for (const check::ClientAccount& client : report_.account) {
-      if (client.read == 0 && client.intakes.empty()) continue;
-      add(client.longest_silence);
-      for (const auto& [topic, longest] : client.partition_silences) add(longest.silence);
-    }
-    return longest_ns;
   }
 
   uint64_t sum_of(uint64_t check::Intake::* count) const {
@@ -107,6 +101,8 @@ class LimitChecks {
     check::Finding finding = about(std::string(kind.limit.subject), "losses-within-limit", at_ns);
     finding.rule = kind.limit.rule;
     const CountLimit limit{key_of(kind.count), limit_of(kind.count)};
+    if (limit.key != kind.limit.key)
+      note_count(count, {kind.limit.key, expect_.harm_max[kind.count]});
     if (kind.count == &Harm::lost && !take_first_loss(finding)) return note_count(count, limit);
     judge_count(count, limit, kind.noun, kind.limit.outcome, std::move(finding));
   }
@@ -133,11 +129,13 @@ class LimitChecks {
     ++result_.checks;
     const auto text = [&](bool is_age, int64_t ns) {
       return fmt::format("{} {} {}, and your limit is {}", to_string(activity),
-                         is_age ? "were late by" : "stalled for", check::length_text(ns),
+                         is_age ? "were late by" : "stalled for", beside(ns, *limit),
                          check::length_text(limit->ns));
     };
     const uint64_t before = result_.violations;
-    int64_t longest_ns = age_ns ? *age_ns : longest_short_wait_ns(*limit);
+    int64_t longest_ns = age_ns.value_or(report_.short_waits.read_ns);
+    if (activity == check::Activity::kWrites)
+      longest_ns = std::max(longest_ns, report_.short_waits.write_ns);
     for (const check::Stall& stall : report_.stalls) {
       if (stall.activity != activity || (stall.is_backlog && !age_ns)) continue;
       longest_ns = std::max(longest_ns, stall.length_ns);
@@ -265,7 +263,7 @@ class LimitChecks {
       doubt_count(harm_.not_read_back > 0, count, "some records could not be read back");
     doubt_count(std::ranges::none_of(report_.account,
                                      [](const auto& each) { return each.balance.owed > 0; }),
-                &Harm::never_processed, "no consumer was owed a record");
+                &Harm::never_processed, "no consumer had a record to read");
     std::vector<const check::Intake*> intakes;
     for (const check::ClientAccount& client : report_.account)
       for (const check::Intake& intake : client.intakes) intakes.push_back(&intake);

@@ -64,6 +64,8 @@ void check_role(const Fault& fault, const Scenario& scenario, std::vector<Object
   } else if (role->kind == Role::Kind::kCoordinator) {
     name = role->client;
     names = coordinated(scenario);
+    std::ranges::sort(names);
+    names.erase(std::ranges::unique(names).begin(), names.end());
   }
   const bool has_applications =
       std::ranges::count(scenario.clients, ClientType::kApplication, &Client::type) > 0;

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "scenarios/harness/schema/json_tree.h"
+#include "scenarios/harness/schema/short_forms.h"
 
 namespace faultline::scenarios {
 namespace {
@@ -67,6 +68,11 @@ std::string text_for(std::string_view file_name, std::string_view json) {
   if (!file_name.ends_with(".yaml") && !file_name.ends_with(".yml")) return std::string(json);
   const JsonParse parsed = parse_json(json);
   return parsed.error ? std::string(json) : yaml_block(parsed.root, "");
+}
+
+bool is_written_yaml(std::string_view text) {
+  const JsonParse parsed = parse_tree(text, "a.yaml");
+  return !parsed.error && text.starts_with("version: ") && yaml_block(parsed.root, "") == text;
 }
 
 }  // namespace faultline::scenarios

@@ -79,7 +79,7 @@ class Sums(Case):
         self.assertIn(f"stuck at metrics-0@{offset}, which it fetched 6 times", result["text"])
         self.assertEqual([500, result["account"]["burst"]["acked"] - offset - 500],
                          [result["harm"]["finished_again"], result["harm"]["never_processed"]])
-        self.assertIn("PROMISES kept", run("expelled-member-commits.yaml", "clients.job.config.max.poll.records=20", "clients.job.record_time=1ms")["text"])
+        self.assertIn("PROMISES passed: no harm", run("expelled-member-commits.yaml", "clients.job.config.max.poll.records=20", "clients.job.record_time=1ms")["text"])
 
     def test_a_processor_that_aborts_everything_is_stuck(self):
         result = self.counted("stream-rejects-all.yaml", "streams={}", f"clients.1={json.dumps(ABORTS_ALL)}")
@@ -94,7 +94,7 @@ class Sums(Case):
     def test_a_reader_that_a_fault_stops_is_still_owed_its_records(self):
         result = self.counted("unread-has-no-limit.json")
         self.assertRegex(result["text"], "(?s)reads of group bill for 7.*UNREAD 8.. .*because retention")
-        self.assertIn("PROMISES kept", self.counted("unread-has-no-limit.json", "faults={}", "clients.bill.stop=15s")["text"])
+        self.assertIn("PROMISES passed: no harm", self.counted("unread-has-no-limit.json", "faults={}", "clients.bill.stop=15s")["text"])
 
     def test_the_records_of_a_deleted_topic_and_of_added_partitions_are_owed(self):
         away = 'faults.timeline=[{"at":"10s","kind":"pause","node":"bill","for":"12s"}]'
@@ -198,7 +198,7 @@ class Table(Case):
         self.assertGreater(count, 0)
         headline = f"{label} +{count:,} "
         self.assertRegex(result["text"], headline)
-        self.assertNotIn("PROMISES kept", result["text"])
+        self.assertNotIn("PROMISES passed: no harm", result["text"])
         self.assertEqual([1, 0], [sum(rule.endswith(("-within-limit", "clients-recover")) for rule in broken(run(file, f"expect.{limit}={most}")))
                                   for most in (count - 1, count)])
         checked = faultline("check", file, *seeds, "--junit", self.folder / "a.xml")

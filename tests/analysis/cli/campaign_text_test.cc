@@ -68,7 +68,7 @@ TEST(CampaignText, a_crash_is_told_with_its_last_words_and_seed) {
       campaign_text(scenario, results, search::summarise(results), Console{.columns = 100});
   EXPECT_TRUE(
       text.starts_with("LOST      no acknowledged record\n"
-                       "PROMISES  broken in 1 of 3 runs\n"
+                       "RESULT    failed in 1 of 3 runs\n"
                        "RUNS      n  3 seeds, 2 not as expected\n"))
       << text;
   EXPECT_NE(text.find("1x kept (S1)\n"), std::string::npos) << text;

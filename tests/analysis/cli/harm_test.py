@@ -37,7 +37,7 @@ class Harm(unittest.TestCase):
     def harmed(self, name, *sets, more=()):
         result = run(name, *sets, more=more)
         self.assertEqual(0, result["code"], result["text"])
-        self.assertIn("PROMISES none broken", result["text"])
+        self.assertRegex(result["text"], "PROMISES passed: (?!no harm)")
         self.assertNotIn("good", [line["mood"] for line in result["outcome"]])
         return result
 
@@ -141,7 +141,7 @@ class Harm(unittest.TestCase):
         self.assertIn(f"UNREAD {unread:,} records never processed: group slo", result["text"])
         self.assertNotIn("unexplained", result["text"])
         self.assertEqual(1, run("lag-grows.yaml", short, "expect.read_lag_max=10s")["code"])
-        self.assertIn("PROMISES kept", run("lag-grows.yaml", short, "expect.read_lag_max=10s", "clients.slo.record_time=5ms")["text"])
+        self.assertIn("PROMISES passed: no harm", run("lag-grows.yaml", short, "expect.read_lag_max=10s", "clients.slo.record_time=5ms")["text"])
 
     def test_a_reader_may_stay_with_a_replaced_leader(self):
         self.assertIn(("reads", "replaced-leader"), [(each["what"], each["cause"]) for each in self.harmed("replaced-leader.yaml")["stalls"]])

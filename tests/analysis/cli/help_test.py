@@ -125,6 +125,8 @@ class Files(InFolder):
             for file, other in (("a.jsonl", "merge"), ("plan/after.json", "layout play"), ("model.flrun", "why")):
                 with self.subTest(verb=verb, file=file):
                     self.assertIn(f"`faultline {other} ", self.call(f"{verb} {file} --set seed=2", (64,)).stderr)
+        self.assertIn("`faultline why ", self.call("review a.flrun", (64,)).stderr)
+        self.assertIn("`run`", self.call("lint a.flrun --seed 2", (64,)).stderr)
 
     def test_options_change_a_recorded_run_as_they_change_its_scenario(self):
         self.call("run short.yaml -o a.flrun")

@@ -12,13 +12,14 @@ std::string fingerprint_of(const std::string& out) {
   return at == std::string::npos ? "" : out.substr(at + 12, 32);
 }
 
-TEST(Runs, the_losses_come_first_then_the_promises_the_clients_and_how_to_see_it_again) {
+TEST(Runs, the_faults_come_first_then_the_harm_the_result_the_clients_and_how_to_see_it_again) {
   const Scratch scratch;
   const std::string file = scratch.write("s.json", kSmall);
-  const Captured captured = faultline({"run", file, "--seed", "5", "--set", "clients[0].acks=1"});
+  const Captured captured =
+      faultline({"run", file, "--seed", "5", "--set", "clients[0].acks=1", "-v"});
   EXPECT_EQ(captured.exit, Exit::kHeld) << captured.out;
-  EXPECT_TRUE(captured.out.starts_with("LOST      ")) << captured.out;
-  const size_t promises = captured.out.find("\nPROMISES  none broken; ");
+  EXPECT_TRUE(captured.out.starts_with("FAULTS    ")) << captured.out;
+  const size_t promises = captured.out.find("\nRESULT    passed (exit 0): ");
   const size_t verdict = captured.out.find("\nRUN       small  seed 5  fingerprint ");
   ASSERT_NE(verdict, std::string::npos) << captured.out;
   EXPECT_LT(promises, verdict) << captured.out;
@@ -40,8 +41,9 @@ TEST(Runs, a_permitted_loss_is_reported_and_is_no_violation) {
   const Captured flushed =
       faultline({"run", file, "--set", "topics.orders.config.flush.messages=1"});
   EXPECT_EQ(flushed.exit, Exit::kHeld);
-  EXPECT_TRUE(flushed.out.starts_with("LOST      none of ")) << flushed.out;
-  EXPECT_NE(flushed.out.find("\nPROMISES  none broken; to limit stalls"), std::string::npos)
+  EXPECT_TRUE(flushed.out.contains("\nLOST      none of ")) << flushed.out;
+  EXPECT_NE(flushed.out.find("\nRESULT    passed (exit 0): Kafka allows this stall"),
+            std::string::npos)
       << flushed.out;
 }
 

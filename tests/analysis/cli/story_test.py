@@ -61,9 +61,9 @@ class Story(Case):
     def test_faults_explain_their_times(self):
         file = self.template("network-split")
         at = int(re.search(r"at: (\d+)s", (self.folder / file).read_text())[1])
-        printed, start = re.match(r"FAULTS +b1 cut off from b2 and b3 at (\d+) s for 30 s .* plus (\d+) s of start-up", self.story(file)).groups()
+        printed, start = re.match(r"FAULTS +b1 cut off from b2 and b3 at (\d+) s for 30 s .*include (\d+) s of start-up", self.story(file)).groups()
         self.assertEqual(int(printed), at + int(start))
-        self.assertRegex(self.story(self.template("stretched-sites")), r"lost power at \d+ s, down until the end ")
+        self.assertRegex(self.story(self.template("stretched-sites")), r"lost power at \d+ s, down until \d+ s \(until.time\) ")
 
     def test_the_limit_that_a_passed_run_names_makes_it_fail(self):
         for name, (_, _, _, scenario) in EVERYDAY.items():
@@ -86,6 +86,16 @@ class Story(Case):
                     ms = float(number) * (1000 if unit == "s" else 1)
                     self.story(file, *faults, f"expect.{key}={ms * 1.02 + 2:.0f}ms")
                     self.story(file, *faults, f"expect.{key}={ms * 0.9:.0f}ms", codes=(1,))
+
+    def test_a_measured_value_does_not_depend_on_its_limit(self):
+        file = self.template("broker-dies")
+        for key in ("write_silence_max", "read_silence_max"):
+            texts = (self.story(file, "faults={}", f"expect.{key}={limit}", codes=(0, 1)) for limit in ("1ms", "7s", "100s"))
+            self.assertEqual(len({re.search(rf"{key} is .*; measured (.*):", text)[1] for text in texts}), 1, key)
+
+    def test_each_of_two_limits_for_losses_has_its_line(self):
+        text = self.story(self.template("broker-dies"), "expect.lost_max=5", "expect.permitted_loss=none")
+        self.assertIn("\nLIMIT     lost_max is 5; measured 0: met\nLIMIT     permitted_loss is none; measured 0: met\n", text)
 
     def test_a_limit_without_a_measurement_says_so(self):
         text = self.story(self.template("network-split"), "expect.skipped_max=0", codes=(2,))
@@ -121,7 +131,7 @@ class Story(Case):
         self.assertEqual(printed - known, {"TWICE", "RULES"})  # printed as REPROCESSED; only on pages
 
     def test_shrink_writes_the_format_that_the_name_asks_for(self):
-        for name in ("small.json", "small.yaml"):
+        for name in ("small.json", "small.yaml", "small.yaml"):  # it may replace its own file
             self.call("shrink", str(ROOT / "scenarios/museum/b40-found.json"), "-o", name)
         self.assertRegex((self.folder / "small.yaml").read_text(), r"(?m)^version: 1$")
         self.assertEqual(self.call("lint", "--canonical", "small.yaml"), self.call("lint", "--canonical", "small.json"))

@@ -26,25 +26,25 @@ CheckReport report_of(Verdict verdict, uint64_t acked, uint64_t lost) {
   return report;
 }
 
-// "LOST none of 10 acknowledged records [good]; PROMISES kept [good]".
+// "LOST none of 10 acknowledged records [good]; RESULT passed: no harm to records or clients
+// [good]".
 template <class Counted>
 std::string told(const Counted& counted) {
   std::string text;
   for (const OutcomeLine& line : outcome_of(counted))
-    text += fmt::format("{}{} {} [{}]", text.empty() ? "" : "; ", line.label, line.text,
+    text += fmt::format("{}{} {} [{}]", text.empty() ? "" : "; ", line.title(), line.text,
                         to_string(line.mood));
   return text;
 }
 
 TEST(OutcomeText, is_good_only_if_nothing_was_lost) {
-  EXPECT_EQ(
-      told(report_of(Verdict::kHeld, 2055, 0)),
-      "LOST none of 2,055 acknowledged records [good]; STALLED no wait of 8 s or more []; PROMISES "
-      "kept [good]");
+  EXPECT_EQ(told(report_of(Verdict::kHeld, 2055, 0)),
+            "LOST none of 2,055 acknowledged records [good]; STALLED no wait of 8 s or more []; "
+            "RESULT passed: no harm to records or clients [good]");
   EXPECT_EQ(
       told(report_of(Verdict::kHeld, 2055, 562)),
-      "LOST 562 of 2,055 acknowledged records [warn]; STALLED no wait of 8 s or more []; PROMISES "
-      "none broken; to fail on a loss, set expect.lost_max=0 []");
+      "LOST 562 of 2,055 acknowledged records [warn]; STALLED no wait of 8 s or more []; RESULT "
+      "passed: these settings allow this loss; --set expect.lost_max=0 makes it fail []");
 }
 
 TEST(OutcomeText, divides_a_loss_by_its_causes_and_calls_the_rest_unexplained) {
@@ -65,29 +65,30 @@ TEST(OutcomeText, harm_without_a_cause_keeps_its_size_and_nothing_is_green) {
   report.account = {{.name = "p1", .acked = 10, .aborted_but_read = 7}};
   EXPECT_EQ(told(report),
             "LOST none of 10 acknowledged records []; STALLED no wait of 8 s or more []; ABORTED 7 "
-            "aborted records read as committed: p1 [warn]; because unexplained []; PROMISES none "
-            "broken []");
+            "aborted records read as committed: p1 [warn]; because unexplained []; RESULT passed: "
+            "you set no limit for ABORTED; --set expect.aborted_read_max=0 makes it fail []");
 }
 
 TEST(OutcomeText, names_the_most_important_broken_promise) {
   CheckReport report = report_of(Verdict::kViolated, 1, 0);
-  EXPECT_EQ(told(report), fmt::format("LOST none of 1 acknowledged record []; STALLED no wait of 8 "
-                                      "s or more []; PROMISES broken: \"{}\" [bad]",
-                                      check::property("H2").name));
+  EXPECT_EQ(told(report),
+            fmt::format("LOST none of 1 acknowledged record []; STALLED no wait of 8 s or more []; "
+                        "RESULT failed: the guarantee \"{}\" was violated [bad]",
+                        check::property("H2").name));
   report.properties[1].verdict = Verdict::kViolated;
   std::ranges::reverse(report.properties);
   report.records_lost_permitted = 1;
-  EXPECT_EQ(told(report), fmt::format("LOST 1 of 1 acknowledged record [bad]; STALLED no wait of 8 "
-                                      "s or more []; PROMISES broken: \"{}\" and 1 more "
-                                      "[bad]",
-                                      check::property("H2").name));
+  EXPECT_EQ(told(report),
+            fmt::format("LOST 1 of 1 acknowledged record [bad]; STALLED no wait of 8 s or more []; "
+                        "RESULT failed: the guarantee \"{}\" was violated; 1 more failed [bad]",
+                        check::property("H2").name));
 }
 
 TEST(OutcomeText, says_why_a_run_tested_no_promise) {
   CheckReport report = report_of(Verdict::kUnknown, 0, 0);
   report.why_unknown = "no write was acknowledged";
   EXPECT_EQ(told(report),
-            "LOST nothing: no record was acknowledged []; PROMISES not tested: no write was "
+            "LOST nothing: no record was acknowledged []; RESULT not tested: no write was "
             "acknowledged [warn]");
   report.sends = 0;
   EXPECT_EQ(outcome_of(report).size(), 1u) << "nothing was sent, so nothing could be lost";
@@ -95,15 +96,15 @@ TEST(OutcomeText, says_why_a_run_tested_no_promise) {
 
 TEST(OutcomeText, of_many_runs_counts_losses_and_broken_promises) {
   EXPECT_EQ(told(RunCounts{.runs = 8, .held = 8}),
-            "LOST no acknowledged record [good]; PROMISES kept in 8 runs [good]");
+            "LOST no acknowledged record [good]; RESULT passed in 8 runs: no harm to records or "
+            "clients [good]");
   EXPECT_EQ(told(RunCounts{.runs = 8, .held = 7, .unknown = 1, .lost = 1234, .runs_with_loss = 3}),
-            "LOST 1,234 acknowledged records, in 3 of 8 runs [warn]; PROMISES none broken in 7 "
-            "runs, not tested in 1 []");
+            "LOST 1,234 acknowledged records, in 3 of 8 runs [warn]; RESULT passed in 7 runs, not "
+            "tested in 1: the harm violates no guarantee and exceeds no limit in `expect` []");
   EXPECT_EQ(told(RunCounts{.runs = 2, .held = 1, .violated = 1, .lost = 1, .runs_with_loss = 1}),
-            "LOST 1 acknowledged record, in 1 of 2 runs [bad]; PROMISES broken in 1 of 2 runs "
-            "[bad]");
+            "LOST 1 acknowledged record, in 1 of 2 runs [bad]; RESULT failed in 1 of 2 runs [bad]");
   EXPECT_EQ(told(RunCounts{.runs = 1, .unknown = 1}),
-            "LOST no acknowledged record []; PROMISES not tested [warn]");
+            "LOST no acknowledged record []; RESULT not tested [warn]");
 }
 
 TEST(OutcomeText, a_title_has_what_matters_most) {
@@ -111,8 +112,8 @@ TEST(OutcomeText, a_title_has_what_matters_most) {
             "LOST none of 9 acknowledged records");
   EXPECT_EQ(outcome_title(outcome_of(report_of(Verdict::kHeld, 9, 2))),
             "LOST 2 of 9 acknowledged records");
-  EXPECT_TRUE(outcome_title(outcome_of(report_of(Verdict::kViolated, 9, 0)))
-                  .starts_with("PROMISES broken"));
+  EXPECT_TRUE(
+      outcome_title(outcome_of(report_of(Verdict::kViolated, 9, 0))).starts_with("RESULT failed"));
 }
 
 TEST(OutcomeText, of_a_run_with_a_damaged_disk_does_not_blame_fsync) {
