@@ -28,7 +28,7 @@ namespace {
 
 constexpr const char* kVerbose = "Also print which rare paths in the broker the seeds reached";
 constexpr const char* kCodes =
-    "List all stalls, exemptions and guarantees, with the codes for --property";
+    "Show the codes for --property, and each client, fault, stall and guarantee";
 
 // The options of each verb, filled in by CLI11.
 struct Parsed {

@@ -49,7 +49,8 @@ std::string libraries_text(const check::CheckReport& report) {
 // Returns the lines from FAULTS to RUN.
 std::string headline_text(const scenarios::Scenario& played, const scenarios::RunResult& result,
                           const Console& console) {
-  return outcome_text({faults_line(played, result)}, console) +
+  const bool has_begun = !result.stopped_because.starts_with("set-up: ");
+  return (has_begun ? outcome_text({faults_line(played, result)}, console) : "") +
          verdict_text(played.name, result, console, rules_warning(played));
 }
 

@@ -151,7 +151,7 @@ std::string models_text(const scenarios::Scenario& scenario, const Console& cons
   std::vector<std::string> models;
   const std::string_view rules = rules_name(scenario.rules);
   if (scenario.cluster.has_own_brokers())
-    models.push_back(rules.starts_with("kafka-") ? fmt::format("Kafka {}", rules.substr(6))
+    models.push_back(rules.starts_with("kafka-") ? fmt::format("Apache Kafka {}", rules.substr(6))
                                                  : "Faultline's own rules");
   if (!std::ranges::all_of(scenario.clients, &scenarios::Client::is_program))
     models.emplace_back("the Java clients");

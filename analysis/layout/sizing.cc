@@ -344,7 +344,7 @@ std::vector<OtherTerms> other_terms(const Needs& needs) {
   if (needs.replication > 2)
     add(fmt::format("replication factor {}", needs.replication - 1),
         needs.replication == 3
-            ? "safety: while a broker is down, only one copy is left, and its disk "
+            ? "safety: while a broker is down, only one replica is left, and its disk "
               "must not fail"
             : "safety: one broker less may fail",
         [](Needs& other) { --other.replication; });

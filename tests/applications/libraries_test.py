@@ -131,7 +131,7 @@ class Options(Case):
         self.assertEqual(0, subprocess.run([FAULTLINE, "replay", "a.flrun"], cwd=self.folder, capture_output=True, check=False).returncode)
 
     def test_built_in_clients_say_for_which_library_they_stand(self):
-        self.assertIn("built-in, which stand for Java's", self.call("run", FAILURES["a leader is killed"])[1])
+        self.assertIn("with the Java clients", self.call("run", FAILURES["a leader is killed"])[1])
 
     def test_what_a_driver_cannot_play_is_refused_by_name(self):
         for library, clients, words in (

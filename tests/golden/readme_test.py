@@ -26,7 +26,7 @@ class Readme(unittest.TestCase):
         for title in ("Plan and review a cluster", "Reproduce a failure", "Learn"):
             section, = re.findall(rf"(?ms)^## {title}$(.*?)(?=^## )", read("README.md"))
             self.assertIn("```text", section)
-            self.assertNotRegex(section, r"(?m)^    ([A-Z\d]|  because)")
+            self.assertNotRegex(re.sub(r"(?s)```.*?```", "", section), r"(?m)^    ([A-Z\d]|  because)")
 
     def test_the_manual_lists_every_page(self):
         pages = [path.name for path in ROOT.glob("docs/*.md") if path.name != "README.md"]

@@ -51,7 +51,7 @@ class Quick(InFolder):
     def test_shards_merge_and_resume_and_a_finding_becomes_a_short_scenario(self):
         campaign = ["check", SEARCH, "--episodes", "20", "--seeds", "1..3"]
         whole = self.faultline(1, *campaign, "--results", "whole.jsonl")
-        self.assertIn("episodes  60 played", whole)
+        self.assertIn("episodes  60 simulated", whole)
         for part in "12":
             subprocess.run([FAULTLINE, *campaign, "--shard", f"{part}/3", "--resume", part], cwd=self.folder, capture_output=True, check=False)
         self.faultline(1, "merge", "1", "2", "--results", "all.jsonl")

@@ -119,4 +119,7 @@ class Chain {
   bool is_end_told_ = false;
 };
 
+// Returns "disk_full on b1". `kind` is as in scenario files.
+std::string fault_words(std::string_view kind, std::string_view node);
+
 }  // namespace faultline::why

@@ -31,7 +31,7 @@ std::optional<Chain::Words> Chain::tell_machine(uint64_t index) {
                    fmt::format("{} strikes {} {}", fault->what, name(index), fault->detail),
                    kTelling};
     }
-    std::string what = fmt::format("{} on {}", fault->what, name(index));
+    std::string what = fault_words(fault->what, name(index));
     if (!fault->detail.empty()) what += ", files " + fault->detail;
     return Words{"fault", std::move(what), kTelling};
   }
@@ -106,6 +106,11 @@ std::optional<Chain::Words> Chain::tell_disk(uint64_t index) {
                  kVital};
   }
   return std::nullopt;
+}
+
+std::string fault_words(std::string_view kind, std::string_view node) {
+  return kind == "partition" ? fmt::format("a network partition cuts off {}", node)
+                             : fmt::format("{} on {}", kind, node);
 }
 
 }  // namespace faultline::why

@@ -149,7 +149,7 @@ void tell_lasting_faults(const RunEvents& events, const check::Timeline& timelin
     const std::optional<uint64_t> index = events.find(mark->event);
     if (!index || (end != marks.end() && end->time_ns < first.time_ns)) continue;
     ChainStep& step =
-        insert_step(events, *index, "fault", fmt::format("{} on {}", mark->what, mark->node), told);
+        insert_step(events, *index, "fault", fault_words(mark->what, mark->node), told);
     step.is_fault = true;
     step.weight = 3;
   }

@@ -77,8 +77,8 @@ class ReplicaViewer {
       return std::ranges::find(nodes, node) != nodes.end();
     };
     if (decided_.leader == node) return fmt::format("leads in epoch {}", decided_.epoch);
-    if (has(decided_.in_sync)) return "in sync";
-    return has(decided_.eligible) ? "may lead" : "behind";
+    if (has(decided_.in_sync)) return "in the ISR";
+    return has(decided_.eligible) ? "in the ELR" : "behind";
   }
 
   std::string line(int32_t node, const Replica& replica) const {

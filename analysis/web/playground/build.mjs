@@ -11,9 +11,10 @@ const here = dirname(fileURLToPath(import.meta.url));
 const scenarios = join(here, "..", "..", "..", "scenarios");
 const bundle = bundler(modules);
 
-const read = (...path) => readFileSync(join(scenarios, ...path), "utf8");
+const unindented = (...path) => readFileSync(join(...path), "utf8").replace(/^ +/gm, "");  // only programs read these texts
+const read = (...path) => unindented(scenarios, ...path).replace(/^(?:\/\/|"\$schema": ).*\n/gm, "");
 const questions = JSON.parse(read("stories", "stories.json")).map(({ holds, file, ...story }) => ({ ...story, scenario: read("stories", file) }));
-const cafe = (name) => readFileSync(join(here, "cafe", `${name}.json`), "utf8");
+const cafe = (name) => unindented(here, "cafe", `${name}.json`);
 const known = { first: read("playground.json"), cafe: { one: cafe("one-book"), three: cafe("three-books") }, group: JSON.parse(cafe("group")), questions };
 
 const parts = {
@@ -22,6 +23,6 @@ const parts = {
   WORKER: await bundle(join(here, "src", "worker.ts"), SCRIPT),
   SCRIPT: await bundle(join(here, "src", "main.ts"), SCRIPT),
 };
-let page = readFileSync(join(here, "src", "page.html"), "utf8");
+let page = unindented(here, "src", "page.html");
 for (const [name, text] of Object.entries(parts)) page = page.replace(`%${name}%`, () => text);
 writeFileSync(out, page);

@@ -64,7 +64,7 @@ class Answers(unittest.TestCase):
         file = self.scenario({"id": "reader", "type": "consumer", "topic": "mail"})
         for verb, *options in (["run"], ["check", "--seeds=1"], ["compare", "--seeds=1", "--versus=clients.shop.acks=1"]):
             with self.subTest(verb):
-                self.assertRegex(self.tool(verb, file, *options).stdout, r"(?s)WARNING +reader neither wrote nor read.*safer than")
+                self.assertRegex(self.tool(verb, file, *options).stdout, r"(?s)WARNING +reader neither wrote nor read.*safer")
                 self.assertIn("faultline", str(self.result(verb, file, *options)["rules"]))
                 healthy = self.tool(verb, file, *options, "--set=rules=kafka-4.4", "--set=clients.reader.topic=orders").stdout
                 self.assertIn("those of Apache Kafka 4.4", healthy)

@@ -130,7 +130,7 @@ class Sums(Case):
         self.assertAlmostEqual(20 * 94, killed["account"]["shop"]["due"], delta=100)
 
     def test_healthy_scaled_runs_have_no_harm(self):
-        self.assertIn("kept in 16 runs", faultline("check", "healthy-run-unread.yaml", "--seeds", "1..16").stdout)
+        self.assertIn("passed in 16 runs: no harm", faultline("check", "healthy-run-unread.yaml", "--seeds", "1..16").stdout)
 
     def test_a_late_heartbeat_of_a_dead_leader_delays_the_failover_without_an_alarm(self):
         file = self.folder / "late.json"
@@ -197,7 +197,7 @@ class Table(Case):
         count, seeds = result["harm"][key], ("--seeds", "{0}..{0}".format(result["seed"]))
         self.assertGreater(count, 0)
         headline = f"{label} +{count:,} "
-        self.assertRegex(result["text"], headline)
+        self.assertRegex("\n".join(f"{line['title']} {line['text']}" for line in result["outcome"]), headline)
         self.assertNotIn("PROMISES passed: no harm", result["text"])
         self.assertEqual([1, 0], [sum(rule.endswith(("-within-limit", "clients-recover")) for rule in broken(run(file, f"expect.{limit}={most}")))
                                   for most in (count - 1, count)])

@@ -16,10 +16,10 @@ TEST(Branched, a_loss_from_before_the_branch_is_no_failure_of_its_futures) {
   };
   const Captured before = branch("10s");
   EXPECT_EQ(before.exit, Exit::kViolated);
-  EXPECT_NE(before.out.find("2 of 2 futures"), std::string::npos) << before.out;
+  EXPECT_NE(before.out.find("2 of 2 continuations"), std::string::npos) << before.out;
   const Captured after = branch("44s");
   EXPECT_EQ(after.exit, Exit::kHeld);
-  EXPECT_NE(after.out.find("0 of 2 futures"), std::string::npos) << after.out;
+  EXPECT_NE(after.out.find("0 of 2 continuations"), std::string::npos) << after.out;
   EXPECT_NE(after.out.find("2  had failed before 44s"), std::string::npos) << after.out;
 }
 

@@ -69,6 +69,8 @@ TEST(CampaignText, a_crash_is_told_with_its_last_words_and_seed) {
   EXPECT_TRUE(
       text.starts_with("LOST      no acknowledged record\n"
                        "RESULT    failed in 1 of 3 runs\n"
+                       "WARNING   without `rules: kafka-4.4`, this does not simulate Kafka: "
+                       "Faultline's own rules are safer\n"
                        "RUNS      n  3 seeds, 2 not as expected\n"))
       << text;
   EXPECT_NE(text.find("1x kept (S1)\n"), std::string::npos) << text;

@@ -64,7 +64,8 @@ INSTANTIATE_TEST_SUITE_P(
 
 // This seed draws seven brokers. The sixth node of the file is the consumer c1.
 TEST(ShippedSeeds, name_the_nodes_of_the_cluster_that_they_draw) {
-  const Captured captured = faultline({"run", shipped("cluster-swarm"), "--seed", "12250052"});
+  const Captured captured =
+      faultline({"run", shipped("cluster-swarm"), "--seed", "12250052", "-v"});
   EXPECT_TRUE(captured.out.contains("read_error          b6")) << captured.out;
 }
 
@@ -82,7 +83,7 @@ TEST(ScenarioMutants, fsync_gate_notices_a_broker_that_trusts_the_page_cache) {
       faultline({"check", shipped("fsync-gate"), "--seeds", "1..10", "--set",
                  R"(rules_off=["fence_on_fsync_error", "distrust_cache_after_fsync_error"])"});
   EXPECT_EQ(captured.exit, Exit::kViolated);
-  EXPECT_NE(captured.out.find("broken in 10 of 10 runs"), std::string::npos) << captured.out;
+  EXPECT_NE(captured.out.find("failed in 10 of 10 runs"), std::string::npos) << captured.out;
 }
 
 }  // namespace

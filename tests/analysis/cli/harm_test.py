@@ -49,7 +49,7 @@ class Harm(unittest.TestCase):
         self.assertIn(f"REPEATED {count} inputs", result["text"])
         self.assertEqual([1, 0], [run("processed-twice.json", f"expect.duplicates_max={limit}")["code"] for limit in (count - 1, count)])
         self.assertEqual(1, faultline("check", "processed-twice.json", "--seeds", 1, "--symptom", "duplicated").returncode)
-        self.assertRegex(faultline("check", "processed-twice.json", "--seeds", 1).stdout, rf"(?s)REPEATED +{count} .*none broken.*PERMITTED")
+        self.assertRegex(faultline("check", "processed-twice.json", "--seeds", 1).stdout, rf"(?s)DUPLICATED +{count} .*passed in.*PERMITTED")
 
     def test_refused_records_need_no_stall(self):
         result = self.harmed("refused-records.yaml")
@@ -71,7 +71,7 @@ class Harm(unittest.TestCase):
     def test_a_reader_without_a_start_position_is_harmed_but_breaks_no_promise(self):
         result = self.with_reader({"type": "consumer", "config": {"group.id": "g", "auto.offset.reset": "none"}},
                                   {"at": "3s", "episode": 1, "kind": "kill", "node": "b1", "restart_after": "1s"})
-        self.assertRegex(result["text"], "(?s)none broken.*auto.offset.reset is none.*UNREAD")
+        self.assertRegex(result["text"], "(?s)passed: .*auto.offset.reset is none.*UNREAD")
 
     def test_a_queue_reports_what_it_skips_at_reused_offsets_or_after_a_deletion(self):
         self.assertEqual(33, self.harmed("queue-skips.json")["account"]["q"]["skipped"])
@@ -125,7 +125,7 @@ class Harm(unittest.TestCase):
             self.assertIn(label, self.harmed(f"drawn-{name}.json")["text"])
 
     def test_an_expired_certificate_breaks_the_promise_for_transactional_clients_too(self):
-        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)broken: .everything works again.*certificates of the brokers had expired")
+        self.assertRegex(run("drawn-expired-from-the-start.json")["text"], "(?s)failed: the guarantee .everything works again.*certificates of the brokers had expired")
 
     def test_a_trickle_of_acks_hides_no_delay(self):
         result = run("slow-broker.yaml", "expect.write_silence_max=10s")
@@ -158,7 +158,7 @@ class Harm(unittest.TestCase):
     def test_permitted_loss_none_reads_the_headline(self):
         for name in ("acks-0.json", "all-lost.json"):
             result = run(name)
-            self.assertIn(f"broken: {result['lost']} records were lost", result["text"])
+            self.assertIn(f"failed: {result['lost']} records were lost", result["text"])
             self.assertEqual((1, (1, 1)), (result["code"], self.junit(name, "--seeds", 1)))
 
     def test_a_run_goes_on_until_a_wait_is_decided_or_is_not_tested(self):

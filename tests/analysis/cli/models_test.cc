@@ -146,7 +146,7 @@ TEST(ModelVerbTest, writes_a_run_that_report_draws_and_others_refuse_in_words) {
   EXPECT_THAT(
       text,
       HasSubstr(
-          R"("outcome":[{"label":"PROMISES","text":"failed: the guarantee \"a property of the model\" was violated")"));
+          R"("outcome":[{"label":"RESULT","text":"failed: the guarantee \"a property of the model\" was violated")"));
   EXPECT_THAT(text, HasSubstr("Send(p0 epoch 0 batch 2)"));
   EXPECT_THAT(text, HasSubstr(R"("name":"broker")"));
   for (const char* verb : {"replay", "shrink"}) {

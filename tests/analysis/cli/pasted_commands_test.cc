@@ -31,7 +31,7 @@ TEST(PastedCommands, have_their_names_quoted) {
   };
   const std::string set = " --set " + shell_quoted(mutant);
   const std::vector<Printed> all = {
-      {{"run", file}, "faultline run " + quoted(".json") + " --seed 3\n"},
+      {{"run", file, "-v"}, "faultline run " + quoted(".json") + " --seed 3\n"},
       {with({"run", file, "-o", named(".flrun")}), "faultline replay " + quoted(".flrun") + "\n"},
       {with({"check", file, "--seeds", "1..2", "-o", named("-runs"), "--junit", named(".xml")}),
        "faultline run " + quoted(".json") + " --seed 1" + set},
@@ -40,7 +40,7 @@ TEST(PastedCommands, have_their_names_quoted) {
       {{"shrink", named(".flrun"), "-o", named("-small.json")},
        "faultline run " + quoted("-small.json") + "; faultline why " + quoted("-small.json")},
       {{"init", named("-new.json")}, "faultline lint " + quoted("-new.json") + "\n"},
-      {{"run", named(".flrun")}, "faultline run " + quoted(".flrun") + " --seed 3\n"},
+      {{"run", named(".flrun"), "-v"}, "faultline run " + quoted(".flrun") + " --seed 3\n"},
       {{"layout", "propose", named(".txt"), "--remove", "3", "-o", named("-plan")},
        "--reassignment-json-file " + quoted("-plan") + "/steps/1.json --execute"},
       {{"layout", "propose", named(".txt"), "--remove", "3", "-o", named("-plan")},

@@ -69,7 +69,7 @@ class Everyday(Case):
 
 class Trials(Case):
     def test_the_result_comes_first_and_the_repair_has_its_price(self):
-        self.assertRegex(self.call("run", UNCLEAN), r"(?s)^LOST .*\n  replay .*\nREPAIR +for LOST, the best of 2 simulated with the same faults\n"
+        self.assertRegex(self.call("run", UNCLEAN), r"(?s)^FAULTS .*\nLOST .*\nRUN .*\nREPAIR +for LOST, the best of 2 simulated with the same faults\n"
                                                     r"  try +--set '\S+unclean.leader.election.enable=false'\n  effect +loses none; writes then stall for 30")
 
     def test_what_was_not_simulated_says_so(self):
@@ -114,7 +114,7 @@ class Trials(Case):
         long = scenario([shop(ONE, rate="300/s")], [CUT_OFF], config=TWO, time=200, expect={"lost_max": 0})
         self.file.write_text(json.dumps(long))
         with subprocess.Popen([FAULTLINE, "run", self.file, "--try"], stdout=subprocess.PIPE, text=True) as process:
-            self.assertTrue(process.stdout.readline().startswith("LOST"))
+            self.assertTrue(process.stdout.readline().startswith("FAULTS"))
             while not any(pathlib.Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()) and process.poll() is None:
                 pass
             process.send_signal(signal.SIGINT)

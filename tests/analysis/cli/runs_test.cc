@@ -42,7 +42,7 @@ TEST(Runs, a_permitted_loss_is_reported_and_is_no_violation) {
       faultline({"run", file, "--set", "topics.orders.config.flush.messages=1"});
   EXPECT_EQ(flushed.exit, Exit::kHeld);
   EXPECT_TRUE(flushed.out.contains("\nLOST      none of ")) << flushed.out;
-  EXPECT_NE(flushed.out.find("\nRESULT    passed (exit 0): Kafka allows this stall"),
+  EXPECT_NE(flushed.out.find("\nRESULT    passed (exit 0): you set no limit for UNREAD"),
             std::string::npos)
       << flushed.out;
 }
@@ -54,9 +54,9 @@ TEST(Runs, only_a_run_without_a_loss_or_stall_has_green_words) {
   std::vector<std::string> run = {"--color", "always", "run", file};
   EXPECT_EQ(faultline(run).out.find(green), std::string::npos);
   run.insert(run.end(), {"--set", "topics.orders.config.flush.messages=1"});
-  EXPECT_EQ(faultline(run).out.find(green + "kept"), std::string::npos);
+  EXPECT_EQ(faultline(run).out.find(green + "passed"), std::string::npos);
   run.insert(run.end(), {"--set", "clients.c1.config.request.timeout.ms=5000"});
-  EXPECT_NE(faultline(run).out.find(green + "kept"), std::string::npos);
+  EXPECT_NE(faultline(run).out.find(green + "passed"), std::string::npos);
 }
 
 TEST(Runs, codes_of_properties_are_for_who_asks) {
@@ -89,7 +89,7 @@ TEST(Runs, the_plan_of_a_seed_can_be_printed_written_and_run) {
   EXPECT_EQ(printed.exit, Exit::kHeld);
   EXPECT_TRUE(printed.out.starts_with("{\n  \"seed\": 5,\n  \"timeline\": [")) << printed.out;
   const Captured seed = faultline({"run", file, "--seed", "5", "--plan-out", plan});
-  const Captured planned = faultline({"run", file, "--plan", plan});
+  const Captured planned = faultline({"run", file, "--plan", plan, "-v"});
   EXPECT_EQ(fingerprint_of(planned.out), fingerprint_of(seed.out)) << planned.out << planned.err;
   EXPECT_NE(planned.out.find("--seed 5 --plan " + plan), std::string::npos) << planned.out;
   const std::string none = scratch.write("none.json", R"({ "timeline": [] })");

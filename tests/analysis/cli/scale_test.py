@@ -52,7 +52,7 @@ class Quick(Case):
 
     def test_many_clients_are_summed_and_set_together(self):
         file = self.scenario(client={"count": 120, "rate": "1/s"})
-        text = self.call("run", file)
+        text = self.call("run", file, "-v")
         account = json.loads(self.call("run", file, "--json"))["account"]
         self.assertRegex(text, rf"120 producers +{sum(each['sent'] for each in account.values()):,} sent")
         self.assertEqual((len(account), text.count("worst: shop")), (120, 3))
@@ -84,7 +84,7 @@ class Quick(Case):
     def test_a_long_run_warns_shows_progress_and_reports_after_ctrl_c(self):
         shown, output, _ = self.interrupted("run")
         self.assertIn("GiB of memory", shown)
-        self.assertRegex(output, r"shop +[\d,]+ sent, [\d,]+ acked")
+        self.assertRegex(output, r"LOST +none of [\d,]+ acknowledged records")
         self.assertRegex(output, "RESULT +not tested \\(exit 2\\)")
 
     def test_the_page_of_a_large_run_is_a_summary(self):

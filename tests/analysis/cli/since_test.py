@@ -37,7 +37,7 @@ class Since(unittest.TestCase):
     def test_names_the_first_step_that_changed(self):
         done = self.why(self.build())
         self.assertEqual(done.returncode, 1, done.stderr)
-        self.assertIn("which breaks no promise with this seed\n  changed   at ", done.stdout)
+        self.assertIn("which violates no guarantee with this seed\n  changed   at ", done.stdout)
         since = json.loads(self.why(self.build(), "--json").stdout)["since"]
         self.assertEqual((since["verdict"], since["requests"], since["changed"][0]["who"]), ("held", True, "b3"))
 
@@ -46,7 +46,7 @@ class Since(unittest.TestCase):
                          {"requests": True, "verdict": "violated", "changed": []})
 
     def test_compares_only_events_with_a_build_that_prints_no_requests(self):
-        self.assertIn("requests were not compared\n  changed   at ", self.why(self.build("exit 64")).stdout)
+        self.assertIn("requests were not compared changed at ", " ".join(self.why(self.build("exit 64")).stdout.split()))
 
     def test_rejects_what_is_no_build(self):
         for program in ("./missing", "true"):

@@ -37,7 +37,7 @@ TEST(Story, a_cluster_keeps_what_acks_all_promised_and_loses_what_one_leader_had
   const Captured captured = faultline({"demo", "cluster"});
   EXPECT_EQ(captured.exit, Exit::kHeld);
   const size_t none = captured.out.find("LOST      none of ");
-  const size_t loss = captured.out.find("none broken; to fail on a loss");
+  const size_t loss = captured.out.find("these settings allow this loss");
   EXPECT_NE(none, std::string::npos) << captured.out;
   EXPECT_NE(loss, std::string::npos) << captured.out;
   EXPECT_LT(none, loss);

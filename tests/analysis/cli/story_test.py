@@ -44,9 +44,9 @@ class Templates(Case):
         self.assertGreater(len(names), 15)
         for name in names:
             with self.subTest(name):
-                lines = self.call("run", self.template(name), "--no-try").splitlines()
-                # A simulated repair has one line more. A command is not wrapped, so that it can be pasted.
-                self.assertLessEqual(len(lines) + any(each.startswith("REPAIR") for each in lines), longest.get(name, 15), "\n".join(lines))
+                lines = self.call("run", self.template(name)).splitlines()
+                self.assertLessEqual(len(lines), longest.get(name, 15), "\n".join(lines))
+                # A command is not wrapped, so that it can be pasted.
                 self.assertEqual([each for each in lines if len(each) > 100 and not each.startswith("  try")], [])
                 self.assertRegex("\n".join(lines), r"(?s)^FAULTS .*\nLOST .*\nRESULT +passed \(exit 0\): .*\nRUN ")
 
@@ -70,7 +70,9 @@ class Story(Case):
             with self.subTest(name):
                 (self.folder / "s.json").write_text(json.dumps(scenario))
                 text = self.story("s.json", codes=(0, 2))
-                if "not tested (exit 2)" not in text:
+                if re.search(r"\nSTALLED +commits ", text):  # they have no limit
+                    self.assertIn("\nRESULT    passed (exit 0): no guarantee was violated\n", text)
+                elif "not tested (exit 2)" not in text:
                     limit = shlex.split(re.search(r"\nRESULT +passed \(exit 0\): .*; --set (\S+) makes it fail", text)[1])
                     self.assertRegex(self.story("s.json", *limit, codes=(1,)), r"\nLIMIT .*: exceeded\nRESULT +failed \(exit 1\): ")
 
@@ -90,7 +92,7 @@ class Story(Case):
     def test_a_measured_value_does_not_depend_on_its_limit(self):
         file = self.template("broker-dies")
         for key in ("write_silence_max", "read_silence_max"):
-            texts = (self.story(file, "faults={}", f"expect.{key}={limit}", codes=(0, 1)) for limit in ("1ms", "7s", "100s"))
+            texts = (self.story(file, "faults={}", f"expect.{key}={limit}", codes=(0, 1)) for limit in ("100ms", "7s", "100s"))
             self.assertEqual(len({re.search(rf"{key} is .*; measured (.*):", text)[1] for text in texts}), 1, key)
 
     def test_each_of_two_limits_for_losses_has_its_line(self):

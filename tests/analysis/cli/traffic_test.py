@@ -232,7 +232,7 @@ class Scale(Case):
 
     def test_counts_and_metrics_are_scaled_back(self):
         busy = scenario(clients=[{**SHOP, "rate": "10000/s", "value_size": "1kB", "stop": "10s"}, READER], scale=100, time=15)
-        self.assertRegex(self.call(busy), r"none of about 100,[01]00 acknowledged .* stands for 100, so .* estimates. It cannot tell")
+        self.assertRegex(self.call(busy), r"none of about 100,[01]00 acknowledged .* models 100 real ones, so .* estimates. Not simulated")
         counts = re.findall(r'messagesin_total\{[^}]*topic="t"[^}]*\} (\S+)', self.call(busy, "--out=-", verb=("metrics",)))
         self.assert_near(max(map(float, counts)), 100_000, 0.01)
 

@@ -42,7 +42,7 @@ TEST(Sizing, a_week_on_small_disks_comes_with_what_one_would_rather_buy) {
     EXPECT_LT(one.dollars_a_month, sizing->bill.all()) << one.name;
   }
   const std::string text = sizing_text(needs, *sizing, {"--retention 7d"});
-  for (const char* told : {"342 brokers", "copies, take 544", "assumed", "--retention 7d",
+  for (const char* told : {"342 brokers", "factor 3, take 544", "assumed", "--retention 7d",
                            "disks of 16.0 TB", "retention of 1 day"})
     EXPECT_NE(text.find(told), std::string::npos) << told << "\n" << text;
 }

@@ -330,10 +330,10 @@ class Process(unittest.TestCase):
     def test_a_listener_that_is_open_to_other_machines_is_told(self):
         with Broker(PROGRAM, data=self.data) as broker:
             # These stop before they listen, because the directory is in use.
-            told = [run("--data", self.data, "--listen", address)[2].count("without a login")
+            told = [run("--data", self.data, "--listen", address)[2].count("without authentication")
                     for address in (":0", "127.0.0.1:0")]
             self.assertEqual(told, [1, 0])
-            self.assertEqual("".join(broker.lines).count("without a login"), 0)
+            self.assertEqual("".join(broker.lines).count("without authentication"), 0)
 
     def test_an_expired_certificate_is_told(self):
         keys = pathlib.Path(__file__).with_name("expired.pem")

@@ -55,8 +55,9 @@ TEST(Page, text_of_a_run_cannot_leave_its_place) {
 
 TEST(Page, shows_the_outcome_as_the_terminal_does) {
   const Recorded lost = record(kPowerLoss, 3);
-  EXPECT_NE(page_of(lost).find("\"outcome\":" + outcome_json(outcome_with_rules(lost.report))),
-            std::string::npos);
+  EXPECT_NE(
+      page_of(lost).find("\"outcome\":" + outcome_json(titled(outcome_with_rules(lost.report)))),
+      std::string::npos);
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ TEST(Scene, clients_are_above_brokers_and_brokers_above_their_disks) {
   std::vector<std::string> names;
   for (const Lane& lane : scene.lanes) names.push_back(lane.name);
   EXPECT_EQ(names, (std::vector<std::string>{"world, set-up, audit", "p1", "b1", "b1 page cache",
-                                             "b1 platter"}));
+                                             "b1 stored data"}));
 }
 
 TEST(Scene, each_event_has_a_lane_of_its_node) {

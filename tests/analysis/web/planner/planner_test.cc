@@ -96,7 +96,7 @@ TEST(Planner, names_the_fields_of_the_page) {
   json told = answer_to({two_of_three});
   EXPECT_EQ(told["way_out"],
             "start broker 3 again, or add another broker (New brokers: 4); or keep fewer replicas "
-            "(Copies of each partition: 2)");
+            "(Replication factor: 2)");
   told.erase("pictures");
   told.erase("style");
   EXPECT_EQ(told.dump().find("(--"), std::string::npos) << told;

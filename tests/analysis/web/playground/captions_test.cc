@@ -87,7 +87,7 @@ std::string after_two_deaths(const scenarios::Scenario& scenario) {
 
 TEST(Captions, tell_too_few_replicas_from_too_few_controllers) {
   scenarios::Scenario scenario = scenario_of("stories/two-of-three.json");
-  EXPECT_EQ(after_two_deaths(scenario), "orders-0 has 1 in sync, and acks=all needs 2");
+  EXPECT_EQ(after_two_deaths(scenario), "orders-0 has 1 in its ISR, and acks=all needs 2");
   scenario.cluster.controllers.clear();  // the brokers elect a controller among themselves
   EXPECT_EQ(after_two_deaths(scenario), "no controller can be elected: 1 of 3 is left");
 }
