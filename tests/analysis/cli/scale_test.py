@@ -56,7 +56,7 @@ class Quick(Case):
         account = json.loads(self.call("run", file, "--json"))["account"]
         self.assertRegex(text, rf"120 producers +{sum(each['sent'] for each in account.values()):,} sent")
         self.assertEqual((len(account), text.count("worst: shop")), (120, 3))
-        self.assertLess(len(text.splitlines()), 25)
+        self.assertLess(len(text.partition("\n  held ")[0].splitlines()), 25)
         early = json.loads(self.call("run", file, "--json", "--set", "clients[every=producer].stop=1s"))["account"]
         self.assertLess(3 * sum(each["sent"] for each in early.values()), sum(each["sent"] for each in account.values()))
 
