@@ -11,6 +11,7 @@
 #include "broker/wire/messages/fetch.h"
 #include "broker/wire/messages/heartbeat.h"
 #include "broker/wire/messages/init_producer_id.h"
+#include "broker/wire/messages/join_group.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "broker/wire/messages/offset_commit.h"
 #include "broker/wire/messages/offset_fetch.h"
