@@ -55,7 +55,22 @@ class Results::Count {
     uint32_t reads = 0;
     int64_t done_ns = INT64_MAX;
     bool has_equal_results = false;  // outside transactions
+    bool is_between_steps = false;
   };
+
+  static bool has_commits(const Source& source) {
+    return std::ranges::any_of(
+        source.places, [](const auto& each) { return each.second.progress->committed >= 0; });
+  }
+
+  // Returns whether the group has written this result to a topic that it also consumes, and has
+  // not committed it there yet.
+  bool awaits_next_step(const SeenLog& log, const SentRecord& result) const {
+    const auto step = results_.sources_.find({source_.group, -1, log.name.topic});
+    if (step == results_.sources_.end() || !has_commits(step->second)) return false;
+    const auto place = step->second.places.find(log.name.partition);
+    return place == step->second.places.end() || place->second.progress->committed <= result.offset;
+  }
 
   Intake judge_all(bool keeps_each) {
     find_due_topics();
@@ -78,9 +93,10 @@ class Results::Count {
     const SentRecord* previous = nullptr;
     for (const auto& [log, index] : input.results) {
       const SentRecord& record = log->records[index];
+      const uint32_t count = records_.effects_of(record);
+      tally.is_between_steps |= count > 0 && awaits_next_step(*log, record);
       if (results_.is_listed_ && results_.is_read(log->name.topic)) continue;
       intake_.outputs.try_emplace(log->name.topic);
-      const uint32_t count = records_.effects_of(record);
       if (count == 0) continue;
       tally.input.results[log->name.topic] += count;
       tally.done_ns = std::min(tally.done_ns, std::max(record.sent_ns, record.acked_ns));
@@ -96,11 +112,10 @@ class Results::Count {
   // over.
   void add_inputs(const Place& place, const WantedRecords& wanted) {
     const Receipts::Progress* const progress = place.progress;
-    const bool has_commits = std::ranges::any_of(
-        source_.places, [](const auto& each) { return each.second.progress->committed >= 0; });
+    const bool commits = has_commits(source_);
     Offset passed = -1;
-    if (progress != nullptr && (has_commits || !source_.is_followed))
-      passed = has_commits ? progress->committed : progress->end;
+    if (progress != nullptr && (commits || !source_.is_followed))
+      passed = commits ? progress->committed : progress->end;
     for (const WantedRecord& record : std::views::reverse(wanted)) {
       if (place.begin != INT64_MAX && record.offset < place.begin) break;
       const bool is_read = source_.has_ids && place.digests.at(record.offset) == record.digest;
@@ -110,7 +125,7 @@ class Results::Count {
           progress == nullptr ? Receipts::Receipt{} : progress->at(record.offset, record.digest);
       const bool is_skipped =
           progress != nullptr && receipt.times == 0 && record.offset < progress->resumed;
-      if (is_skipped || (!has_commits && !input.results.empty()))
+      if (is_skipped || (!commits && !input.results.empty()))
         passed = std::max(passed, record.offset + 1);
       ++input.copies;
       input.open += record.offset < passed ? 0 : 1;
@@ -151,6 +166,7 @@ class Results::Count {
     uint32_t done = std::min(input.copies, results);
     for (const std::string& topic : due_topics_)
       done = std::min(done, input.results.contains(topic) ? input.results.at(topic) : 0);
+    if (tally.is_between_steps) input.open = std::max(input.open, 1U);
     const uint32_t waiting = std::min(input.copies - done, input.open);
     intake_.inputs += input.copies;
     intake_.waiting += waiting;

@@ -96,6 +96,14 @@ class Runs(InFolder):
         counts, = self.play(1, "", "--set", "clients[id=app].stop=12s", expect={"waiting_max": 0})["account"]["app"]["inputs"]
         self.assertEqual((0, self.audit()[1]), (counts["dropped"], counts["waiting"]))
 
+    def test_inputs_that_are_stuck_between_two_steps_are_waiting(self):
+        result = self.play(1, None, "--app", f"app={PYTHON} two_steps.py stuck",
+                           clients=[{"id": "audit", "type": "application", "command": AUDIT, "at_end": True}],
+                           topics={"incoming": {}, "steps": {}, "orders": {}}, expect={"waiting_max": 0})
+        counts, = result["account"]["app"]["inputs"]
+        self.assertGreater(self.audit()[1], 20)
+        self.assertEqual((0, self.audit()[1]), (counts["dropped"], counts["waiting"]))
+
     def test_results_without_ids_are_not_measured(self):
         result = self.play(2, "anonymous", errors=[REFUSAL], expect={"dropped_max": 0})
         counts, = result["account"]["app"]["inputs"]
