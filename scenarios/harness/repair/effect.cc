@@ -78,7 +78,8 @@ std::string count_text(const HarmKind& kind, uint64_t count) {
                      count == 1 ? " is" : "s are", kind.limit.outcome);
 }
 
-// A wait that is too short for a stall still shows as the longest silence of its clients.
+// A wait that is too short for a stall still shows as the longest silence of a client, in all its
+// partitions or in one. Returns 0 if the wait is that short, but its length is unknown.
 int64_t remaining_ns(const Stall& stall, const CheckReport& after) {
   int64_t longest_ns = 0;
   for (const Stall& each : after.stalls)
@@ -88,10 +89,13 @@ int64_t remaining_ns(const Stall& stall, const CheckReport& after) {
             stall.clients, [&](const std::string& name) { return each.clients.contains(name); }))
       longest_ns = std::max(longest_ns, each.length_ns);
   if (longest_ns > 0 || stall.activity == check::Activity::kCommits) return longest_ns;
-  for (const check::ClientAccount& each : after.account)
-    if (stall.members.contains(each.name) && each.longest_silence.length_ns < check::kStallMinNs)
-      longest_ns = std::max(longest_ns, each.longest_silence.length_ns);
-  return longest_ns;
+  for (const check::ClientAccount& each : after.account) {
+    if (!stall.members.contains(each.name)) continue;
+    longest_ns = std::max(longest_ns, each.longest_silence.length_ns);
+    for (const auto& [topic, partition] : each.partition_silences)
+      longest_ns = std::max(longest_ns, partition.silence.length_ns);
+  }
+  return longest_ns < check::kStallMinNs ? longest_ns : 0;
 }
 
 int64_t longest_ns(const CheckReport& report, check::Activity activity) {

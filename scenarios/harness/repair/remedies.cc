@@ -60,6 +60,12 @@ int64_t short_session(const Place& at) {
                    broker_integer(at.trouble.scenario, "group.min.session.timeout.ms")});
 }
 
+// A longer session helps only if it ends between the heartbeats of healthy brokers.
+int64_t session_for_two_heartbeats(const Place& at) {
+  const int64_t least = 2 * broker_integer(at.trouble.scenario, "broker.heartbeat.interval.ms");
+  return at.now < least ? std::max<int64_t>(9000, least) : at.now;
+}
+
 // The members of a group share their settings, so the slowest decides.
 Duration slowest_record(const Trouble& trouble) {
   Duration slowest;
@@ -187,7 +193,7 @@ std::vector<Remedy> for_the_cluster() {
       {kTooFewInSync, "", {shape("replication.factor", &more_replicas)}},
       {kTooFewInSync, "", {fewer}},
       {kFailover, "broker.session.timeout.ms", {session}},
-      {kFailover, "broker.session.timeout.ms", {raise(kCluster, "broker.session.timeout.ms", fixed(9000))}},
+      {kFailover, "broker.session.timeout.ms", {raise(kCluster, "broker.session.timeout.ms", session_for_two_heartbeats)}},
       {kFailover, "replica.lag.time.max.ms", {lag}},
       {kDisk, "replica.lag.time.max.ms", {lag}},
       {kCatchUp, "", {lag}},

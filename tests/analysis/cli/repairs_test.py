@@ -99,6 +99,14 @@ class Trials(Case):
         told = worst(self.play(played), "stall")[1]
         self.assertEqual((told["try"], told["repairs"][0]["effect"]), ([], "a fault no longer hits"))
 
+    def test_the_effect_is_the_wait_that_a_limit_measures(self):
+        played = scenario([shop(ALL)], [fault("kill", "b1", 10, restart_after="25s")], topic={"partitions": 6, "replication": 3})
+        told = worst(self.play(played), "stall")[1]
+        repaired = self.play(played, "--no-try", "--set", *told["try"], "--set", "expect.write_silence_max=1s", codes=(1,))
+        wait_ms, stall = worst(repaired, "stall")
+        self.assertIn(f"writes wait for {wait_ms / 1000:.1f} s instead of", told["repairs"][0]["effect"])
+        self.assertNotIn("cluster.config.broker.session.timeout.ms=9000", stall["try"])
+
     def test_a_repair_says_if_it_weakens_durability_and_none_adds_a_loss(self):
         self.assertIn("weakens durability", self.call("run", EVERYDAY["every replica is needed"][3]))
         safe = {**UNCLEAN, "topics": {"orders": {"replicas": [["b1", "b3"]]}}, "cluster": {"brokers": ["b1", "b3"], "controllers": 1}}
