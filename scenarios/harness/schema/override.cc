@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <span>
+#include <utility>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -197,6 +199,20 @@ class Walker {
   bool may_add_ = false;
 };
 
+// Removes the next step from `steps`, and returns it. If `from` has no such key, but one that
+// consists of several steps, such as the topic "payments.eu", these count as one.
+PathStep take_step(const JsonValue& from, std::span<const PathStep>& steps) {
+  PathStep joined = steps.front();
+  for (size_t count = 1; count <= steps.size() && steps[count - 1].kind == PathStep::Kind::kKey;
+       ++count) {
+    if (count > 1) joined.key += "." + steps[count - 1].key;
+    if (from.find(joined.key) == nullptr) continue;
+    steps = steps.subspan(count);
+    return joined;
+  }
+  return std::exchange(steps, steps.subspan(1)).front();
+}
+
 // Returns the value at a path, or null after reporting an error. `is_item`: the caller will store a
 // whole list item there.
 JsonValue* find_place(JsonValue& root, std::string_view text, Place at, bool is_item,
@@ -209,9 +225,10 @@ JsonValue* find_place(JsonValue& root, std::string_view text, Place at, bool is_
   }
   Walker walker(text, at, report);
   JsonValue* target = &root;
-  for (const PathStep& step : path.steps)
-    if (target != nullptr)
-      target = walker.follow(*target, step, is_item && &step == &path.steps.back());
+  for (std::span steps = path.steps; target != nullptr && !steps.empty();) {
+    const PathStep step = take_step(*target, steps);
+    target = walker.follow(*target, step, is_item && steps.empty());
+  }
   return target;
 }
 

@@ -3,6 +3,8 @@
 // examples of each form of path.
 #include "scenarios/harness/schema/override.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "scenarios/harness/schema/parse.h"
@@ -38,6 +40,14 @@ TEST(Override, a_path_makes_what_is_missing) {
   EXPECT_EQ(outcome.scenario.clients[0].keys.count, 3);
   ASSERT_EQ(outcome.scenario.faults.timeline.size(), 1u);
   EXPECT_EQ(outcome.scenario.faults.timeline[0].node, "b1");
+}
+
+TEST(Override, the_name_of_an_existing_topic_may_have_dots) {
+  const auto dotted = parse({"topics.a.b.partitions=7", "topics.a.b.config.flush.messages=1"});
+  ASSERT_TRUE(dotted.ok()) << dotted.to_string();
+  ASSERT_EQ(dotted.scenario.topics.size(), 2u);
+  EXPECT_EQ(std::ranges::find(dotted.scenario.topics, "a.b", &Topic::name)->partitions, 7);
+  EXPECT_TRUE(errors("topics.a.c.partitions=7").contains("unknown key \"c\""));
 }
 
 TEST(Override, a_kafka_name_after_config_keeps_its_dots) {
