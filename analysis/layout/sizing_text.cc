@@ -44,14 +44,18 @@ std::string failures_text(const Needs& needs, const Sizing& sizing) {
   if (may_fail == 0)
     return fmt::format("none may fail: there is no second copy (min.insync.replicas={})",
                        min_insync);
-  std::string text =
-      fmt::format("any {}{} may fail, and acks=all goes on (min.insync.replicas={})",
-                  needs.survive_rack ? "rack or " : "", counted(may_fail, "broker"), min_insync);
-  if (!needs.survive_rack && needs.survive > may_fail)
-    text += fmt::format(
-        "; with {} down, the others carry the load, but some partitions stop: use more replicas",
-        needs.survive);
-  return text;
+  return fmt::format("any {}{} may fail, and acks=all goes on (min.insync.replicas={})",
+                     needs.survive_rack ? "rack or " : "", counted(may_fail, "broker"), min_insync);
+}
+
+// Returns "" if the topic has enough replicas for the failure of --survive.
+std::string warning_text(const Needs& needs, const Sizing& sizing) {
+  const uint32_t may_fail = needs.replication - sizing.cluster.topics.front().min_insync;
+  if (needs.survive_rack || needs.survive <= std::max(may_fail, 1u)) return "";
+  return fmt::format(
+      "with {} brokers down, the others carry the load, but some partitions stop; "
+      "--replication {} prevents that",
+      needs.survive, needs.survive + 2);
 }
 
 std::string room_text(const Sizing& sizing) {
@@ -91,6 +95,8 @@ std::vector<std::pair<std::string_view, std::string>> sizing_rows(
   const auto row = [&](std::string_view name, std::string text) {
     rows.emplace_back(name, std::move(text));
   };
+  if (const std::string warning = warning_text(needs, sizing); !warning.empty())
+    row("warning", warning);
   row("limited by", reason_for(needs, sizing));
   row("brokers", fmt::format("{} in {}", sizing.brokers, counted(needs.racks, "rack")));
   row("controllers", controllers_text(sizing.cluster));
