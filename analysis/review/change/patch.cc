@@ -72,9 +72,10 @@ std::string objection_to(const EditedFiles& files, const std::vector<Target>& ta
             targets, [&](const Target& each) { return is_here(each) && remains_in(review, each); }))
       return "the weakness remained after the edit";
     compare(review_of(*olds[i], player), review);
-    if (!review.findings.empty())
-      return fmt::format("the edit would give {} the weakness {}", home_of(*olds[i]),
-                         review.findings[0].repair.id);
+    if (review.findings.empty()) continue;
+    const std::string& repair = review.findings[0].repair.text;
+    return fmt::format("the edit would give {} another weakness{}", home_of(*olds[i]),
+                       repair.empty() ? "" : ", unless you also make this change: " + repair);
   }
   return {};
 }
