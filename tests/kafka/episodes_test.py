@@ -155,7 +155,7 @@ class Quick(InFolder):
 class Kafka(InFolder):
     def test_episodes_recover_and_repeat(self):
         text = self.faultline(0, "check", "alone.json", "--brokers", "kafka", "--episodes", "6", "--seeds", "1..1", "--twice")
-        self.assertIn("episodes  6 played", text)
+        self.assertIn("episodes  6 simulated", text)
         self.assertRegex(text, r"thread_pause +\d+ +[1-9]")
 
     def test_the_monitor_sees_the_older_offset_and_a_ticket_is_written(self):

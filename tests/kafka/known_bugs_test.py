@@ -31,7 +31,7 @@ BUGS = {
     "19354": Bug(Outcome("4.0.0", [r"6 sent, 0 acked", r"b3 was elected and does not lead"]),
                  Outcome("4.2.0", [r"6 sent, 6 acked", r"id=2\] Performing controller activation", r"3 planned, 3 had an effect"])),
     "19690": Bug(Outcome("4.0.0", [r"result, after INVALID_TXN_STATE", r"Record was not part of an ongoing transaction"]),
-                 Outcome("4.0.2", [r"1 refused \(INVALID_PRODUCER_EPOCH\)"])),
+                 Outcome("4.0.2", [r"1 failed \(INVALID_PRODUCER_EPOCH\)"])),
     "19862": Bug(Outcome("4.0.0", [r"Cannot set the epoch .* still owned at epoch", r"late +0 read"]),
                  # The same race: the load sees one member with both partitions, and next another one with the second.
                  Outcome("4.0.2", [r"late +300 read", (r"(?s)b2  TRACE [^\n]*assignedPartitions=\S+ partitions=\[0, 1\]"
