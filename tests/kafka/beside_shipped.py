@@ -70,7 +70,7 @@ def prepare(faultline: str, name: str, text: str) -> Case:
     settings = [f"--set={path}={json.dumps(value)}" for path, value in drawn.items()]
     printed = ask(faultline, "lint", "-", "--canonical", *settings, text=text).splitlines()
     scenario = json.loads("".join(printed[printed.index("{"):]))  # after the warnings
-    plan["set"] = {**drawn, **pinned(scenario), "rules": KAFKA, "cluster.whims": False, "cluster.network.model": "jittery"}
+    plan["set"] = {**drawn, **pinned(scenario), "rules": KAFKA, "cluster.whims": False, "cluster.network.model": "datacenter"}
     return Case(name, text, plan)
 
 
@@ -101,7 +101,7 @@ def play(options: argparse.Namespace, case: Case, *words: str) -> Json:
         plan = pathlib.Path(folder) / "plan.json"
         plan.write_text(json.dumps(case.plan), encoding="utf-8")
         try:
-            done = subprocess.run([options.faultline, "run", "-", "--plan", str(plan), "--json", *words], input=case.text,
+            done = subprocess.run([options.faultline, "run", "-", "--plan", str(plan), "--json", "--no-try", *words], input=case.text,
                                   capture_output=True, text=True, check=False, timeout=options.timeout)
         except subprocess.TimeoutExpired:
             return {"failed": f"no result after {options.timeout} s"}
