@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Compares Apache Kafka 4.1 and faultline-broker: the same loads from the same generator, in one run, in turn.
+"""Compares Apache Kafka and faultline-broker: the same loads from the same generator, in one run, in turn.
 
 Usage: bench_kafka.py BIN_DIRECTORY JARS_DIRECTORY [--gigabytes N] [--rounds N] [--seconds N] [--only PART]...
 Prints for each figure both values (median and range of the rounds), the ratio (median and range of the rounds' ratios) and
