@@ -251,6 +251,12 @@ class Patch(Case):
         self.review(". --patch p")
         self.assertIn("-least = 1\n+least = 2\n", (self.folder / "p").read_text())
 
+    def test_an_edit_that_needs_another_change_is_left_out_and_names_it(self):
+        self.write({"k.yaml": cluster() + topic("a", 2), "producer.properties": "bootstrap.servers=shop-kafka-bootstrap:9092\nacks=1\nkey.serializer=x\n"})
+        printed = self.call(FAULTLINE, "review", ".", "--jobs=1", "--patch", "p").stdout
+        self.assertRegex(printed, r"another weakness, unless you also make this change:\s+spec\.replicas: 3")
+        self.assertRegex((self.folder / "p").read_text(), "^# faultline review: no file is changed\n")
+
     def test_an_edit_that_harms_another_environment_is_left_out(self):
         self.write({"dev/k.yaml": cluster(1), "prod/k.yaml": cluster(), "t.yaml": topic("a", 1)})
         self.review(". --patch p")
