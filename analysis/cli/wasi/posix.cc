@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What posix.h declares, and the end of a program that throws an exception: WebAssembly engines
 // have no common form of exceptions yet.
+#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
 #include <optional>
 #include <string_view>
 #include <typeinfo>
+
+#include <sys/stat.h>
 
 #include "analysis/cli/help_arguments.h"
 
@@ -21,6 +24,14 @@ uid_t geteuid() { return 0; }
 int madvise(void*, size_t, int) { return 0; }
 int fchown(int, uid_t, gid_t) { return 0; }
 int fchmod(int, mode_t) { return 0; }
+
+// The C library of WASI takes an empty path for the working directory; POSIX requires ENOENT.
+int __real_stat(const char* path, struct stat* status);
+int __wrap_stat(const char* path, struct stat* status) {
+  if (*path != '\0') return __real_stat(path, status);
+  errno = ENOENT;
+  return -1;
+}
 
 void* __cxa_allocate_exception(size_t size) { return std::malloc(size); }
 void __cxa_free_exception(void* thrown) { std::free(thrown); }
