@@ -145,6 +145,7 @@ install_rsyslog() {
 
 run_browser() {
   install chromium firefox-esr
+  install_renderers
   environment_of tests/python/requirements.txt python
   npm_ci analysis/web/viewer build/viewer
   install "${wasm_packages[@]}"

@@ -49,7 +49,7 @@ const conclude = async (page) => {
   await page.until("window.saved");
   const saved = join(folder, "saved.json");
   writeFileSync(saved, await page.evaluate("window.saved"));
-  const run = spawnSync(faultline, ["run", saved, "--json"], { encoding: "utf8" });
+  const run = spawnSync(faultline, ["run", saved, "--json", "--no-try"], { encoding: "utf8" });  // the page simulates no repairs
   assert.ok([0, 1, 2].includes(run.status), run.stderr);
   return { seen: await page.evaluate(`document.querySelector("#fingerprint").textContent`), told: JSON.parse(run.stdout) };
 };
