@@ -99,7 +99,9 @@ class Released(unittest.TestCase):
                 self.assertEqual(len(results), len(merged.read_text(encoding="utf-8").splitlines()))
 
     def test_the_broker_starts_on_its_directories_and_stops_well(self) -> None:
-        for archive in (archive for release in RELEASES for archive in sorted(release.glob("data-[!c]*")) + [release / "data-clean.tar.gz"]):
+        archives = sorted([*FOLDER.glob("*/data-clean.tar.gz"), *FOLDER.glob("*/data-killed.tar.gz")])
+        self.assertGreaterEqual(len(archives), 12)
+        for archive in archives:
             with tempfile.TemporaryDirectory() as folder:
                 with tarfile.open(archive) as data:
                     data.extractall(folder)
