@@ -142,7 +142,7 @@ run_setup() {
     say "for pip: PATH=\"\$PATH:$PWD/build/conda/bin\" CMAKE_ARGS='${toolchain[*]}' pip install ."
 }
 
-# One build counts how often each line runs, in scenarios; the next is laid out by these counts.
+# One build counts how often each line runs in training; the next is optimized with these counts.
 run_fast() {
   install "${sanitizer_packages[@]}" llvm-19
   local counting=build/fast-counts run new=() trained=(first-light flush-every-message page-cache-only disk-full torn-tail
@@ -153,6 +153,7 @@ run_fast() {
     rm -rf $counting/raw
     export LLVM_PROFILE_FILE=$PWD/$counting/raw/%m.profraw
     for run in "${trained[@]}"; do play $counting "$run"; done >$counting/runs.txt
+    train_searches $counting >/dev/null
     llvm-profdata-19 merge -o $counting/counts.profdata $counting/raw
     new=(--clean-first)
   fi
@@ -162,7 +163,18 @@ run_fast() {
   say "build/fast/bin/faultline has repeated the training runs, with the same fingerprints and reports"
 }
 
-# play BUILD SCENARIO: what its first four seeds print. One run a process, as the workers of `check` write no counts.
+# train_searches BUILD: runs the explorer and the layout solvers. Clang optimizes untrained code for size, which slows them down.
+train_searches() {
+  local program=$1/bin/faultline model
+  for model in $("$program" model list | grep -o '^[a-z][a-z-]*'); do
+    "$program" model check "$model" --jobs 1 --max-states 200000 || [[ $? -eq 2 ]] || die "the check of the model $model has failed"
+  done
+  rm -f "$1/layout.json"
+  "$program" layout plan --traffic 3GB --partitions 6000 -o "$1/layout.json"
+  "$program" layout propose "$1/layout.json" --remove 1
+}
+
+# play BUILD SCENARIO: prints the output of its first four seeds. Each run has its own process, because the workers of `check` write no counts.
 play() {
   local seed
   for seed in {1..4}; do

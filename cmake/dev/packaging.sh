@@ -91,11 +91,9 @@ run_installation() {
   python3 -B tests/deploy/installation.py "$@"
 }
 
-# The files of a release name the commit from which they are built. With a tag, the version must be that of the tag.
-run_assets() {
-  local version folder=build/release
-  version=$(sed -n 's/^project(faultline VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
-  [[ ${1:-v$version} == "v$version" ]] || die "the tag is $1, but the version is $version; tag the commit of ./dev release as v$version"
+# pack_release: builds the wheels and the pages in build/release. They name the commit from which they are built.
+pack_release() {
+  local folder=build/release
   install "${wasm_packages[@]}" binaryen zopfli python3-venv
   install_commands node=nodejs
   fetch_codecs
@@ -107,6 +105,20 @@ run_assets() {
   zopfli --i5 -c build/wasm/bin/small.wasm >build/bin/playground.wasm.gz
   node analysis/web/playground/release.mjs build/bin "$(git rev-parse HEAD)" $folder/playground.html
   build/bin/faultline layout page -o $folder/planner.html
+}
+
+# With a tag, the version must be that of the tag.
+run_assets() {
+  local version folder=build/release packed=build/fast/packed
+  version=$(sed -n 's/^project(faultline VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
+  [[ ${1:-v$version} == "v$version" ]] || die "the tag is $1, but the version is $version; tag the commit of ./dev release as v$version"
+  pack_release
+  # The native wheel gets the faster faultline. It keeps the ordinary broker, because no training run uses real sockets or disks.
+  run_fast
+  rm -rf $packed $folder/*linux*.whl
+  mkdir $packed
+  cp build/fast/bin/faultline build/bin/{faultline-broker,playground.wasm.gz,planner.wasm.gz} $packed
+  build/python/bin/python analysis/python/pack.py $packed $folder
   run_installation assets
   (cd $folder && sha256sum -- *.whl *.html >SHA256SUMS)
   awk -v title="## [$version]" '/^## / { inside = index($0, title) == 1; next } inside' CHANGELOG.md >build/release-notes.md
@@ -118,10 +130,12 @@ run_release() {
   [[ -z $(git status --porcelain) ]] || die "commit your changes first: a release names the commit from which it was built"
   .ci/run --passed || die "nothing was released"
   install chromium firefox-esr
+  install_renderers
   local version
   version=$(python3 -B cmake/raise_version.py "$@")
   trap 'say "nothing was released; to undo the changes: git stash --include-untracked"' EXIT
-  run_assets "v$version"
+  pack_release
+  run_installation assets
   rm docs/*.whl
   cp build/release/{*-py3-none-any.whl,planner.html} docs/
   cp build/release/playground.html docs/index.html
