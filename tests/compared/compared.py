@@ -59,6 +59,11 @@ def run(*command: str | Path, text: str = "", accepted: tuple[int, ...] = (0,), 
     return Ran(done.stdout + done.stderr, after.ru_utime - before.ru_utime + after.ru_stime - before.ru_stime)
 
 
+def simulate(scenario: Path, *options: str | Path, accepted: tuple[int, ...] = (0,)) -> Ran:
+    """Simulates exactly one run. Without --no-try, the CPU time would include another run for each repair."""
+    return run(FAULTLINE, "run", scenario, "--json", "--no-try", *options, accepted=accepted)
+
+
 def in_turns(rounds: int, *sides: Callable[[], float]) -> list[float]:
     """Returns the median of what each side returns."""
     values = [[side() for side in sides] for _ in range(rounds)]
@@ -161,12 +166,12 @@ def histories(rounds: int) -> Iterable[Row]:
     BUILT.mkdir(parents=True, exist_ok=True)
     run("go", "build", "-C", HERE / "porcupine", "-o", BUILT / "judge", ".")
     recorded = BUILT / "lost.flrun"
-    told = json.loads(run(FAULTLINE, "run", ROOT / "docs/images/three-brokers.json", "--json", "--out", recorded).text)
+    told = json.loads(simulate(ROOT / "docs/images/three-brokers.json", "--out", recorded).text)
     events = run(FAULTLINE, "events", recorded, "--json", "--kind", "client").text
     operations, impossible = map(int, run(BUILT / "judge", "orders", text=events).text.split())
     if told["lost"] != impossible:
         sys.exit(f"Faultline finds {told['lost']} lost records, and Porcupine {impossible}")
-    ours, theirs = in_turns(rounds, lambda: run(FAULTLINE, "run", ROOT / "docs/images/three-brokers.json").cpu_s,
+    ours, theirs = in_turns(rounds, lambda: simulate(ROOT / "docs/images/three-brokers.json").cpu_s,
                             lambda: run(BUILT / "judge", "orders", text=events).cpu_s)
     yield Row(f"Find lost records in a history of {operations:,} operations",
               f"{told['lost']}, in {ours:.2f} s; this includes the simulation and all other checks", "Porcupine", f"{impossible}, in {theirs:.2f} s")
@@ -178,7 +183,7 @@ def simulators(rounds: int, vopr: str) -> Iterable[Row]:
     run("cargo", "build", "--quiet", "--release", "--locked", "--manifest-path", HERE / "turmoil/Cargo.toml", "--target-dir", BUILT / "turmoil")
 
     def ours() -> float:
-        ran = run(FAULTLINE, "run", HERE / "steady.json", "--json")
+        ran = simulate(HERE / "steady.json")
         return float(json.loads(ran.text)["simulated_ns"]) / 1e9 / ran.cpu_s
 
     def turmoil() -> float:
@@ -198,7 +203,7 @@ def random_failures(rounds: int, vopr: str) -> Row:
     seeds = iter(range(1, 10**6))
 
     def ours() -> float:
-        ran = run(FAULTLINE, "run", ROOT / "scenarios/cluster-swarm.json", "--json", "--seed", str(next(seeds)), accepted=(0, 1, 2))
+        ran = simulate(ROOT / "scenarios/cluster-swarm.json", "--seed", str(next(seeds)), accepted=(0, 1, 2))
         return float(json.loads(ran.text)["simulated_ns"]) / 1e9 / ran.cpu_s
 
     def theirs() -> float:

@@ -22,12 +22,16 @@ class Compared(unittest.TestCase):
             self.assertIn(without_seconds(f"| {row.ours} | {row.rival}: {row.theirs} |"), without_seconds(line))
 
     def test_the_page_has_the_lost_records(self) -> None:
-        told = compared.run(compared.FAULTLINE, "run", compared.ROOT / "docs/images/three-brokers.json", "--json")
+        told = compared.simulate(compared.ROOT / "docs/images/three-brokers.json")
         lost = json.loads(told.text)["lost"]
         self.assertRegex(self.page, rf"\| {lost}, in .* \| Porcupine: {lost}, in ")
 
+    def test_a_measured_run_simulates_no_repairs(self) -> None:
+        told = compared.simulate(compared.ROOT / "docs/images/three-brokers.json").text
+        self.assertEqual(set(re.findall(r'"simulated": ?(\w+)', told)), {"false"})
+
     def test_the_simulated_cluster_loses_nothing(self) -> None:
-        told = json.loads(compared.run(compared.FAULTLINE, "run", compared.HERE / "steady.json", "--json").text)
+        told = json.loads(compared.simulate(compared.HERE / "steady.json").text)
         self.assertEqual((told["lost"], told["account"]["producer"]["refused"]), (0, {}))
 
     def test_only_the_table_of_that_name_is_replaced(self) -> None:
