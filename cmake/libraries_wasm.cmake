@@ -27,7 +27,11 @@ target_compile_options(snappy PRIVATE -fno-exceptions)
 faultline_from_debian(z zlib-*/adler32.c zlib-*/compress.c zlib-*/crc32.c zlib-*/deflate.c zlib-*/inf*.c zlib-*/trees.c
   zlib-*/uncompr.c zlib-*/zutil.c)
 faultline_from_debian(zstd zstd-*/lib/common/*.c zstd-*/lib/compress/*.c zstd-*/lib/decompress/*.c)
-target_compile_definitions(zstd PRIVATE ZSTD_DISABLE_ASM)
+# These options make the page smaller, and change no compressed byte. zstd keeps one of each pair of equivalent decoders, and
+# does not inline the searches of its high levels. Kafka's default level, 3, does not use those searches.
+target_compile_definitions(zstd PRIVATE ZSTD_DISABLE_ASM HUF_FORCE_DECOMPRESS_X1 ZSTD_FORCE_DECOMPRESS_SEQUENCES_SHORT)
+file(GLOB high_levels "${FAULTLINE_CODECS}/zstd-*/lib/compress/zstd_lazy.c" "${FAULTLINE_CODECS}/zstd-*/lib/compress/zstd_opt.c")
+set_source_files_properties(${high_levels} PROPERTIES COMPILE_DEFINITIONS ZSTD_NO_INLINE)
 
 faultline_from_debian(yaml *yaml-*/src/api.c *yaml-*/src/parser.c *yaml-*/src/reader.c *yaml-*/src/scanner.c)
 target_compile_definitions(yaml PRIVATE YAML_VERSION_STRING="" YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=0 YAML_VERSION_PATCH=0)
