@@ -85,6 +85,7 @@ class Released(unittest.TestCase):
             partitions = json.loads(plan.read_text(encoding="utf-8"))["partitions"]
             self.assertIn(f"{len(partitions)} partitions", self.tool("layout", "score", plan))
             self.tool("layout", "compare", plan, plan)
+            self.tool("lint", plan)
             with tempfile.TemporaryDirectory() as folder:
                 self.tool("layout", "propose", plan, "--remove", 1, "-o", f"{folder}/plan")
                 after = json.loads(pathlib.Path(folder, "plan/after.json").read_text(encoding="utf-8"))["partitions"]
