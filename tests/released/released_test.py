@@ -40,8 +40,9 @@ class Released(unittest.TestCase):
             self.assertEqual([], sorted(missing), f"{release.name} had these")
 
     def test_recorded_runs_are_read(self) -> None:
-        for release in RELEASES:
-            run = release / "run.flrun"
+        runs = sorted(FOLDER.glob("*/*.flrun"))
+        self.assertEqual(set(RELEASES), {run.parent for run in runs})
+        for run in runs:
             events = self.tool("events", run, "--json").splitlines()
             self.assertGreater(len(events), 1000)
             self.assertTrue({"kind", "node"} <= json.loads(events[0]).keys(), events[0])
@@ -58,7 +59,7 @@ class Released(unittest.TestCase):
 
     def test_scenarios_and_plans_run_to_the_verdict_that_they_expect(self) -> None:
         for release in RELEASES:
-            scenarios = [release / "scenario.json", *sorted(release.glob("scenarios/*"))]
+            scenarios = [release / "scenario.json", *sorted(release.glob("scenarios/*")), *sorted(release.glob("*.yaml"))]
             self.tool("lint", *scenarios)
             for scenario in scenarios:
                 if not self.is_shipped_today(scenario):
@@ -79,13 +80,17 @@ class Released(unittest.TestCase):
                         self.tool("run", template, code=int(code))
 
     def test_planned_layouts_are_read(self) -> None:
-        plans = sorted(FOLDER.glob("*/layout-plan.json"))
+        plans = sorted(FOLDER.glob("*/layout-plan*.json"))
         self.assertTrue(plans)
         for plan in plans:
             partitions = json.loads(plan.read_text(encoding="utf-8"))["partitions"]
             self.assertIn(f"{len(partitions)} partitions", self.tool("layout", "score", plan))
             self.tool("layout", "compare", plan, plan)
             self.tool("lint", plan)
+
+    def test_a_broker_is_removed_from_planned_layouts(self) -> None:
+        for plan in sorted(FOLDER.glob("*/layout-plan.json")):
+            partitions = json.loads(plan.read_text(encoding="utf-8"))["partitions"]
             with tempfile.TemporaryDirectory() as folder:
                 self.tool("layout", "propose", plan, "--remove", 1, "-o", f"{folder}/plan")
                 after = json.loads(pathlib.Path(folder, "plan/after.json").read_text(encoding="utf-8"))["partitions"]
@@ -101,7 +106,7 @@ class Released(unittest.TestCase):
 
     def test_the_broker_starts_on_its_directories_and_stops_well(self) -> None:
         archives = sorted([*FOLDER.glob("*/data-clean.tar.gz"), *FOLDER.glob("*/data-killed.tar.gz")])
-        self.assertGreaterEqual(len(archives), 12)
+        self.assertGreaterEqual(len(archives), 14)
         for archive in archives:
             with tempfile.TemporaryDirectory() as folder:
                 with tarfile.open(archive) as data:

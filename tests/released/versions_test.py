@@ -56,6 +56,9 @@ class Versions(unittest.TestCase):
     def test_a_run_of_0_5_1_is_replayed_on_the_network_of_that_release(self):
         self.assertIn("equal bit for bit", self.tool("replay", ROOT / "tests/released/9ec6ec9e/run.flrun").stdout)
 
+    def test_a_run_of_0_6_0_is_replayed_with_the_placement_of_that_release(self):
+        self.assertIn("equal bit for bit", self.tool("replay", ROOT / "tests/released/6ade1342/six-brokers.flrun").stdout)
+
     def test_a_new_run_names_its_build_and_replays_without_a_remark(self):
         run = self.tool("run", RELEASES[0] / "scenario.json", "--out", "new.flrun", "--json")
         self.assertEqual(self.version, json.loads(run.stdout)["version"])
