@@ -20,8 +20,8 @@
 #include "analysis/search/results.h"
 #include "broker/base/notation_print.h"
 #include "model/check/properties.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/units.h"
 

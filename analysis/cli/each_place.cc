@@ -8,7 +8,7 @@
 #include "analysis/cli/verdict_text.h"
 #include "analysis/search/campaign.h"
 #include "analysis/support/output/shell_text.h"
-#include "scenarios/harness/run/application_ends.h"
+#include "scenarios/harness/judge/application_ends.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/values.h"
 

@@ -24,7 +24,7 @@
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
 #include "broker/base/version.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/units.h"
 

@@ -12,8 +12,8 @@
 #include <fmt/ranges.h>
 
 #include "analysis/support/output/text.h"
-#include "scenarios/harness/run/broker_program.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/schema/sites.h"
 
 namespace faultline::cli {

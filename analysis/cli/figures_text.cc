@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "analysis/support/output/text.h"
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/sites.h"
 

@@ -9,7 +9,7 @@
 #include "broker/history/omissions.h"
 #include "broker/history/reads.h"
 #include "broker/history/sends.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/json_tree.h"
 
 namespace faultline::cli {

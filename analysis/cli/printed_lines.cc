@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "broker/history/programs.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 namespace faultline::cli {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "analysis/cli/console.h"
 #include "model/check/account.h"
-#include "scenarios/harness/run/queue_accounts.h"
+#include "scenarios/harness/judge/queue_accounts.h"
 
 namespace faultline::cli {
 

@@ -8,7 +8,7 @@
 #include "analysis/explain/symptom/symptom.h"
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
-#include "scenarios/harness/run/limits.h"
+#include "scenarios/harness/judge/limits.h"
 #include "scenarios/harness/schema/units.h"
 
 namespace faultline::cli {

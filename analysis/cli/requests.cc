@@ -8,7 +8,7 @@
 
 #include "analysis/explain/why/conversation.h"
 #include "analysis/explain/why/recorded_run.h"
-#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/programs/applications.h"
 
 namespace faultline::cli {
 namespace {

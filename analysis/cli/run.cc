@@ -24,7 +24,7 @@
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
 #include "broker/base/version.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/parse.h"
 #include "sim/trace/run_file.h"

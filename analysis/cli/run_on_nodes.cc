@@ -10,8 +10,8 @@
 #include "analysis/real/real_run.h"
 #include "analysis/real/unplayable.h"
 #include "analysis/search/outcome.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 
 namespace faultline::cli {
 namespace {

@@ -15,7 +15,7 @@
 #include "broker/runtime/stop_signals.h"
 #include "broker/streams/instance.h"
 #include "broker/streams/own_topics.h"
-#include "scenarios/harness/run/build_clients.h"
+#include "scenarios/harness/programs/build_clients.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::cli {

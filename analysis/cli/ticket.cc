@@ -12,8 +12,8 @@
 #include "analysis/explain/why/why_text.h"
 #include "analysis/search/shrink/signature.h"
 #include "model/state/event_bus.h"
-#include "scenarios/harness/run/applications.h"
-#include "scenarios/harness/run/server_properties.h"
+#include "scenarios/harness/programs/applications.h"
+#include "scenarios/harness/programs/server_properties.h"
 #include "sim/trace/print.h"
 
 namespace faultline::cli {

@@ -9,7 +9,7 @@
 
 #include "analysis/cli/faults_text.h"
 #include "analysis/explain/report/account_text.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/schema/rule_sets.h"
 
 namespace faultline::cli {

@@ -7,7 +7,7 @@
 #include "analysis/cli/console.h"
 #include "analysis/cli/verbs.h"
 #include "analysis/support/output/outcome_text.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::cli {

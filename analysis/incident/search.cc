@@ -13,7 +13,7 @@
 #include "analysis/incident/moment.h"
 #include "analysis/incident/own_signs.h"
 #include "analysis/incident/stamp.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 namespace faultline::incident {
 namespace {

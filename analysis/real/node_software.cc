@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "analysis/real/kafka_release.h"
-#include "scenarios/harness/run/server_properties.h"
+#include "scenarios/harness/programs/server_properties.h"
 
 namespace faultline::real {
 namespace {

@@ -16,13 +16,13 @@
 #include "broker/metadata/topic_name.h"
 #include "broker/runtime/real_env.h"
 #include "broker/runtime/stop_signals.h"
-#include "scenarios/harness/run/build_clients.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/judge.h"
-#include "scenarios/harness/run/knobs.h"
-#include "scenarios/harness/run/phases.h"
+#include "scenarios/harness/judge/judge.h"
+#include "scenarios/harness/judge/stalls.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
+#include "scenarios/harness/programs/build_clients.h"
+#include "scenarios/harness/programs/phases.h"
 #include "scenarios/harness/run/session.h"
-#include "scenarios/harness/run/stalls.h"
 
 namespace faultline::real {
 namespace {

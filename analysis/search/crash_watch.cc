@@ -17,8 +17,8 @@
 #include "broker/base/last_assertion.h"
 #include "broker/server/server_events.h"
 #include "model/state/events.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "sim/trace/print.h"
 
 namespace faultline::search {

@@ -7,8 +7,8 @@
 
 #include "analysis/search/paused_threads.h"
 #include "analysis/search/shrink/signature.h"
-#include "scenarios/harness/run/applications.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/programs/applications.h"
 #include "scenarios/harness/schema/software.h"
 
 namespace faultline::search {

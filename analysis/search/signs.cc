@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "model/state/event_bus.h"
-#include "scenarios/harness/run/monitor_program.h"
+#include "scenarios/harness/programs/monitor_program.h"
 
 namespace faultline::search {
 

@@ -140,7 +140,7 @@ constexpr Row kRows[] = {
     {"Gp2", kAlways, make<make_group_changes_checker>},
     {"S4", kCluster, make<make_deletions_checker>},
     {"B1 A1 A2 Ep1 Ep2 Ep3 Ep4 St1 St2 St3", 0,
-     nullptr},  // in scenarios/harness/run, which knows plan, programs and streams
+     nullptr},  // in scenarios/harness/judge, which knows plan, programs and streams
 };
 
 constexpr bool has_word(std::string_view words, std::string_view word) {

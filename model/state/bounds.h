@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Bounds: how long a correct cluster may take, and what it may refuse or forget.
-// scenarios/harness/run/bounds.h derives them from a scenario. The values here are the least ones.
+// scenarios/harness/judge/bounds.h derives them from a scenario. The values here are the least
+// ones.
 #pragma once
 
 #include <cstdint>

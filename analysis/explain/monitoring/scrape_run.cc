@@ -4,11 +4,11 @@
 #include <map>
 #include <utility>
 
+#include "scenarios/harness/judge/stalls.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/run/build_world.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/session.h"
-#include "scenarios/harness/run/stalls.h"
 #include "scenarios/harness/schema/scale.h"
 
 namespace faultline::monitoring {

@@ -10,7 +10,7 @@
 #include "broker/history/quorum.h"
 #include "broker/history/replicas.h"
 #include "broker/metadata/topic_name.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 namespace faultline::report {
 namespace {

@@ -6,8 +6,8 @@
 #include "analysis/explain/report/page.h"
 #include "analysis/explain/why/explain.h"
 #include "analysis/explain/why/recorded_run.h"
+#include "scenarios/harness/judge/judge.h"
 #include "scenarios/harness/repair/trials.h"
-#include "scenarios/harness/run/judge.h"
 #include "scenarios/harness/schema/parse.h"
 
 namespace faultline::report {

@@ -13,8 +13,8 @@
 #include "broker/history/clients.h"
 #include "broker/history/reads.h"
 #include "broker/history/sends.h"
-#include "scenarios/harness/run/judge.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/judge/judge.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/run/session.h"
 
 namespace faultline::symptom {

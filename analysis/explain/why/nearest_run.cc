@@ -9,9 +9,9 @@
 #include <fmt/format.h>
 
 #include "analysis/explain/why/recorded_run.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/run/branch.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
 #include "scenarios/harness/run/session.h"
 
 namespace faultline::why {

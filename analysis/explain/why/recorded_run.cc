@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "broker/base/version.h"
-#include "scenarios/harness/run/applications.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
+#include "scenarios/harness/programs/applications.h"
 #include "scenarios/harness/schema/parse.h"
 #include "sim/trace/print.h"
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/site_events.h"
+#include "scenarios/harness/judge/site_events.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/sites.h"
 #include "sim/trace/print.h"
 

@@ -7,7 +7,7 @@
 #include "broker/history/operations.h"
 #include "broker/history/records.h"
 #include "broker/server/server_events.h"
-#include "scenarios/harness/run/stalls.h"
+#include "scenarios/harness/judge/stalls.h"
 #include "sim/disk/disk_events.h"
 
 namespace faultline::why {

@@ -9,7 +9,7 @@
 #include "broker/wire/frame.h"
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/registry.h"
-#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/programs/applications.h"
 #include "sim/net/wiretap.h"
 
 namespace faultline::why {

@@ -12,7 +12,7 @@
 #include "analysis/layout/play/forks.h"
 #include "analysis/layout/play/stage.h"
 #include "analysis/layout/play/watch.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::layout {

@@ -6,7 +6,7 @@
 #include "broker/history/machines.h"
 #include "broker/history/replicas.h"
 #include "broker/history/sends.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 namespace faultline::layout {
 

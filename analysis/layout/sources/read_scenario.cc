@@ -9,7 +9,7 @@
 #include "analysis/layout/read/plain_text.h"
 #include "analysis/layout/read/read.h"
 #include "broker/metadata/placement.h"
-#include "scenarios/harness/run/quorum_facts.h"
+#include "scenarios/harness/programs/quorum_facts.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/parse.h"

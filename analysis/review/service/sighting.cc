@@ -10,8 +10,8 @@
 #include "analysis/review/service/trial_watch.h"
 #include "model/state/event_bus.h"
 #include "model/state/events.h"
-#include "scenarios/harness/run/application_ends.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/judge/application_ends.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::review {

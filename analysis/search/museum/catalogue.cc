@@ -7,7 +7,7 @@
 
 #include "analysis/search/museum/families.h"
 #include "analysis/search/museum/scenario_texts.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/schema/parse.h"
 
 namespace faultline::museum {

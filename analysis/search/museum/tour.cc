@@ -8,7 +8,7 @@
 #include "analysis/search/shrink/shrink.h"
 #include "analysis/search/shrink/signature.h"
 #include "broker/base/assert.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::museum {

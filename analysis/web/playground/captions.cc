@@ -8,7 +8,7 @@
 
 #include "broker/server/server_events.h"
 #include "model/stalls/cluster_causes.h"
-#include "scenarios/harness/run/stalls.h"
+#include "scenarios/harness/judge/stalls.h"
 
 namespace faultline::playground {
 

@@ -8,7 +8,7 @@
 
 #include "broker/base/hash.h"
 #include "model/state/event_bus.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::playground {

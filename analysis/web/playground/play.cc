@@ -11,7 +11,7 @@
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/support/output/outcome_text.h"
 #include "analysis/support/output/shell_text.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::playground {

@@ -11,7 +11,7 @@
 #include "broker/history/replicas.h"
 #include "model/stalls/cluster_causes.h"
 #include "model/state/event_bus.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::playground {

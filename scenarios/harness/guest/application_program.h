@@ -9,7 +9,7 @@
 #include "scenarios/harness/guest/folder_faults.h"
 #include "scenarios/harness/guest/ledger_ends.h"
 #include "scenarios/harness/guest/wire_sends.h"
-#include "scenarios/harness/run/client_programs.h"
+#include "scenarios/harness/programs/client_programs.h"
 #include "sim/guest/calls/options.h"
 
 namespace faultline::scenarios {

@@ -17,7 +17,7 @@
 #include "scenarios/harness/guest/response_watcher.h"
 #include "scenarios/harness/guest/share_watcher.h"
 #include "scenarios/harness/guest/wire_tap.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "sim/guest/guest_program.h"
 #include "sim/kernel/quantiles.h"
 

@@ -11,7 +11,7 @@
 #include "scenarios/harness/guest/cluster_decisions.h"
 #include "scenarios/harness/guest/log_watcher.h"
 #include "scenarios/harness/guest/share_deliveries.h"
-#include "scenarios/harness/run/client_programs.h"
+#include "scenarios/harness/programs/client_programs.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/guest/calls/options.h"
 #include "sim/node/node.h"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "scenarios/harness/guest/broker_software.h"
-#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/programs/applications.h"
 
 namespace faultline::scenarios {
 

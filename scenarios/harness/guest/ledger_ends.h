@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "broker/history/results.h"
-#include "scenarios/harness/run/client_programs.h"
+#include "scenarios/harness/programs/client_programs.h"
 
 namespace faultline::scenarios {
 

@@ -18,7 +18,7 @@
 #include "broker/metadata/topic_name.h"
 #include "broker/transactions/transaction_records.h"
 #include "broker/wire/state_log.h"
-#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/programs/applications.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/software.h"
 

@@ -14,7 +14,7 @@
 #include "scenarios/harness/guest/cluster_decisions.h"
 #include "scenarios/harness/guest/log_watcher.h"
 #include "scenarios/harness/guest/segment_reader.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 
 namespace faultline::scenarios {
 

@@ -5,7 +5,7 @@
 #include <cerrno>
 
 #include "scenarios/harness/guest/broker_software.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 namespace faultline::scenarios {
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/harness/run/client_programs.h"
+#include "scenarios/harness/programs/client_programs.h"
 #include "sim/world/world.h"
 
 namespace faultline::scenarios {

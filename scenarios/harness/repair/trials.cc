@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/harness/run/applications.h"
+#include "scenarios/harness/programs/applications.h"
 
 namespace faultline::scenarios {
 

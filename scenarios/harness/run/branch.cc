@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/run/session.h"
 
 namespace faultline::scenarios {

@@ -6,8 +6,8 @@
 
 #include "broker/history/clients.h"
 #include "broker/history/pipelines.h"
-#include "scenarios/harness/run/application_ends.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/judge/application_ends.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/schema/latency_table.h"
 #include "scenarios/harness/schema/scale.h"
 #include "scenarios/harness/schema/sites.h"

@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "broker/log/storage_rules.h"
-#include "scenarios/harness/run/applications.h"
-#include "scenarios/harness/run/build_clients.h"
-#include "scenarios/harness/run/client_programs.h"
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/monitor_program.h"
-#include "scenarios/harness/run/run_security.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/programs/applications.h"
+#include "scenarios/harness/programs/build_clients.h"
+#include "scenarios/harness/programs/client_programs.h"
+#include "scenarios/harness/programs/monitor_program.h"
+#include "scenarios/harness/programs/run_security.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/world/world.h"

@@ -2,7 +2,7 @@
 #include "scenarios/harness/run/episodes.h"
 
 #include "model/stalls/stall_finder.h"
-#include "scenarios/harness/run/aimed_faults.h"
+#include "scenarios/harness/plan/aimed_faults.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 

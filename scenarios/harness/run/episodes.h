@@ -9,9 +9,9 @@
 
 #include "broker/history/episodes.h"
 #include "model/check/suite.h"
-#include "scenarios/harness/run/bounds.h"
-#include "scenarios/harness/run/client_programs.h"
-#include "scenarios/harness/run/monitor_program.h"
+#include "scenarios/harness/judge/bounds.h"
+#include "scenarios/harness/programs/client_programs.h"
+#include "scenarios/harness/programs/monitor_program.h"
 #include "sim/world/world.h"
 
 namespace faultline::scenarios {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/check/suite.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/run/simulation.h"
 
 namespace faultline::scenarios {

@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "model/check/report.h"
-#include "scenarios/harness/run/budget.h"
-#include "scenarios/harness/run/episode_checks.h"
+#include "scenarios/harness/judge/episode_checks.h"
+#include "scenarios/harness/plan/budget.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/scenario.h"
 #include "sim/faults/plan.h"

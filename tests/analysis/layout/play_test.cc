@@ -13,7 +13,7 @@
 #include "analysis/layout/play/stage.h"
 #include "analysis/layout/sources/read_scenario.h"
 #include "broker/history/replicas.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "tests/analysis/layout/described.h"
 

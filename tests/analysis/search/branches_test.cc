@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/explain/why/recorded_run.h"
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
 #include "scenarios/harness/schema/parse.h"
 
 namespace faultline::search {

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "sim/trace/print.h"

@@ -12,7 +12,7 @@
 
 #include "analysis/explain/why/recorded_run.h"
 #include "analysis/explain/why/why_text.h"
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/support/places.h"
 

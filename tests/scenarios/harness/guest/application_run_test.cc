@@ -7,7 +7,7 @@
 
 #include "broker/history/programs.h"
 #include "scenarios/harness/guest/guest_host.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/program_places.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"

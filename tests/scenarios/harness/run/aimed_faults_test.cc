@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: a fault that targets a role hits the node that has the role at that moment, also in a
 // replay and when a recording is judged. Method: short runs of three brokers.
-#include "scenarios/harness/run/aimed_faults.h"
+#include "scenarios/harness/plan/aimed_faults.h"
 
 #include <set>
 #include <string>
 
 #include <gtest/gtest.h>
 
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "tests/scenarios/harness/run/parsed.h"
 

@@ -2,7 +2,7 @@
 // Goal: a plan is a pure function of scenario and seed, and removing one fault from a scenario or
 // budget leaves every other fault of the plan unchanged (design decision D5). Method: examples, and
 // the property over 1,000 random scenarios.
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 
 #include <map>
 

@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "model/harm/balance_count.h"
+#include "scenarios/harness/judge/stalls.h"
 #include "scenarios/harness/run/simulation.h"
-#include "scenarios/harness/run/stalls.h"
 #include "tests/scenarios/harness/run/parsed.h"
 
 namespace faultline::scenarios {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: a join may miss a row that arrived at the same time as the record, and no other row.
 // Method: one click, and rows before and after it.
-#include "scenarios/harness/run/join_races.h"
+#include "scenarios/harness/judge/join_races.h"
 
 #include <gtest/gtest.h>
 

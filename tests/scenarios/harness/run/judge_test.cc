@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: the verdict covers the properties that the scenario selects, and everything that its
 // clients write. Method: handmade reports, and a short run of two streams.
-#include "scenarios/harness/run/judge.h"
+#include "scenarios/harness/judge/judge.h"
 
 #include <gtest/gtest.h>
 

@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/harness/run/budget.h"
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/budget.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"

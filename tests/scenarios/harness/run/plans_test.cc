@@ -4,7 +4,7 @@
 // with every kind of fault over several seeds.
 #include <gtest/gtest.h>
 
-#include "scenarios/harness/run/derive_plan.h"
+#include "scenarios/harness/plan/derive_plan.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"

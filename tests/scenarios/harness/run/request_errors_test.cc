@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: errors on demand have their effect in a run, which lists them. Method: one broker and one
 // producer; without errors, all of its records are acknowledged once.
-#include "scenarios/harness/run/request_errors.h"
+#include "scenarios/harness/judge/request_errors.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

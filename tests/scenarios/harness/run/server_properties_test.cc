@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Goal: brokers that are programs of their own accept the configuration that a scenario gives them.
-#include "scenarios/harness/run/server_properties.h"
+#include "scenarios/harness/programs/server_properties.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

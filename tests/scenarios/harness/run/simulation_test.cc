@@ -17,7 +17,7 @@
 #include "broker/server/broker_config.h"
 #include "broker/streams/core/stream_rules.h"
 #include "broker/transactions/core/transaction_rules.h"
-#include "scenarios/harness/run/broker_program.h"
+#include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"

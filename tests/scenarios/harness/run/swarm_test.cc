@@ -4,8 +4,8 @@
 // runs.
 #include <gtest/gtest.h>
 
-#include "scenarios/harness/run/derive_plan.h"
-#include "scenarios/harness/run/knobs.h"
+#include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"

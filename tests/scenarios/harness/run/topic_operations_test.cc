@@ -10,7 +10,7 @@
 #include "broker/history/groups.h"
 #include "broker/history/log.h"
 #include "broker/history/operations.h"
-#include "scenarios/harness/run/expected_topics.h"
+#include "scenarios/harness/programs/expected_topics.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
 #include "tests/scenarios/harness/run/parsed.h"

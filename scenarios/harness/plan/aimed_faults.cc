@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "scenarios/harness/plan/aimed_faults.h"
+
+#include <algorithm>
+
+#include "broker/coordinator/key_place.h"
+#include "broker/history/machines.h"
+#include "broker/metadata/topic_name.h"
+#include "model/state/event_bus.h"
+#include "scenarios/harness/programs/broker_program.h"
+#include "scenarios/harness/programs/quorum_facts.h"
+#include "scenarios/harness/schema/config.h"
+
+namespace faultline::scenarios {
+namespace {
+
+// Returns the partition in which the coordinator of this group or transactional.id stores its
+// state.
+AssignedPartition kept_in(const Scenario& scenario, const std::string& client) {
+  const auto is_producer = [&](const Client& each) {
+    const auto id = each.config.find("transactional.id");
+    return id != each.config.end() && id->second == client;
+  };
+  const bool is_transactional = std::ranges::any_of(scenario.clients, is_producer);
+  const char* const count =
+      is_transactional ? "transaction.state.log.num.partitions" : "offsets.topic.num.partitions";
+  const auto partitions = static_cast<int32_t>(broker_integer(scenario, count));
+  return {std::string(is_transactional ? metadata::kTransactionsTopicName
+                                       : metadata::kOffsetsTopicName),
+          place_of_key(scenario)(client, partitions)};
+}
+
+std::optional<LeaderEpoch> epoch_of_leader(const sim::Program* broker,
+                                           const AssignedPartition& partition) {
+  for (const ReplicaView& view : replicas_of(broker))
+    if (view.is_leader && view.topic == partition.topic && view.partition == partition.partition)
+      return view.epoch;
+  return std::nullopt;
+}
+
+std::optional<NodeId> find_follower(const Scenario& scenario, const sim::World& world,
+                                    const Role& role, const AssignedPartition& led, NodeId leader) {
+  const auto nodes = static_cast<int>(scenario.cluster.nodes().size());
+  for (int step = 1; step < nodes; ++step) {
+    const auto index =
+        static_cast<size_t>((leader.value - 1 + nodes + step * role.follower) % nodes);
+    sim::Node& node = world.machines()[index]->node;
+    const auto is_copy = [&](const ReplicaView& view) {
+      return view.topic == led.topic && view.partition == led.partition;
+    };
+    if (role.kind == Role::Kind::kController
+            ? node.is_running() && scenario.cluster.is_voter(index)
+            : std::ranges::any_of(replicas_of(node.program()), is_copy))
+      return node.id();
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+PlaceOfKey place_of_key(const Scenario& scenario) {
+  const std::string& software = scenario.cluster.software;
+  return scenario.cluster.has_own_brokers() || software.contains("faultline-broker")
+             ? &coordinator::partition_of_key
+             : &coordinator::partition_in_kafka;
+}
+
+AssignedPartition partition_of_role(const Scenario& scenario, const Role& role) {
+  return role.kind == Role::Kind::kCoordinator ? kept_in(scenario, role.client) : role.partition;
+}
+
+std::optional<NodeId> find_holder(const Scenario& scenario, const sim::World& world,
+                                  const Role& role) {
+  const AssignedPartition led = partition_of_role(scenario, role);
+  const size_t nodes = scenario.cluster.nodes().size();
+  std::optional<NodeId> holder;
+  std::optional<LeaderEpoch> last;
+  for (size_t i = 0; i < nodes; ++i) {  // brokers and controllers come first
+    sim::Node& node = world.machines()[i]->node;
+    const std::optional<LeaderEpoch> epoch = role.kind == Role::Kind::kController
+                                                 ? controller_epoch_of(node.program())
+                                                 : epoch_of_leader(node.program(), led);
+    if (!epoch || epoch <= last) continue;
+    holder = node.id();
+    last = epoch;
+  }
+  return holder && role.follower != 0 ? find_follower(scenario, world, role, led, *holder) : holder;
+}
+
+void AimedFaults::on_event(const sim::EventView& event) {
+  check::deliver(event, [&](const history::FaultInjected& injected) {
+    const auto fault = std::ranges::find(plan_.faults, injected.fault, &sim::PlannedFault::id);
+    if (fault == plan_.faults.end()) return;
+    const Instant now = Instant{event.header.time_ns} - begin_;
+    if (fault->waits_for_place() || fault->kind == FaultKind::kThreadPause)
+      fault->struck = injected.detail;
+    if (fault->waits_for_role() && fault->episode == 0) fault->at = now;
+    if (fault->episode > 0 || fault->after != sim::Trigger::kNone || fault->waits_for_place() ||
+        !fault->struck.empty())
+      fault->waited = now - fault->at;
+    if (!fault->waits_for_role()) return;
+    fault->aim_at(NodeId{event.header.node});
+    const auto [of_controllers, of_machines] = disturbances_of(scenario_, *fault);
+    checks_.expect(of_controllers, of_machines);
+  });
+}
+
+sim::Trigger trigger_of(const sim::EventView& event, const check::ClusterState& cluster) {
+  using enum sim::Trigger;
+  switch (event.header.kind) {
+    case history::NodeStarted::kType.id: return kRestart;
+    case history::TransactionEnding::kType.id: return kEndTxn;
+    case history::OperationAsked::kType.id: return kOperation;
+    case history::CommitSent::kType.id: return kOffsetCommit;
+    case history::GroupJoining::kType.id:
+    case history::GroupEntering::kType.id: return kRebalance;
+    case history::ControllerState::kType.id:
+      return cluster.controller().since_ns == event.header.time_ns ? kNewController : kNone;
+    default: break;
+  }
+  sim::Trigger trigger = kNone;
+  check::deliver(event, [&](const history::PartitionDecided& now) {
+    const check::PartitionState& state = cluster.at(now);
+    const history::PartitionDecided& before = state.decided_before;
+    if (state.decided_by != event.header.id || before.topic.empty()) return;
+    if (now.in_sync.size() != before.in_sync.size())
+      trigger = now.in_sync.size() < before.in_sync.size() ? kFewerInSync : kMoreInSync;
+    if (now.leader >= 0 && now.leader != before.leader) trigger = kNewLeader;
+  });
+  return trigger;
+}
+
+}  // namespace faultline::scenarios
