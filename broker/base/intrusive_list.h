@@ -75,10 +75,6 @@ class IntrusiveList {
   void clear() {
     while (!empty()) head_.next()->unlink();
   }
-  // Moves all elements of `other` to the end of this list, in order.
-  void splice_back(IntrusiveList& other) {
-    while (!other.empty()) push_back(other.pop_front());
-  }
 
  private:
   static Node& node(T& element) { return static_cast<Node&>(element); }

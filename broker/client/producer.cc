@@ -259,10 +259,6 @@ void Producer::set_identity(ProducerIdentity identity) {
   wake_sender();
 }
 
-void Producer::give_up_waiting() {
-  for (auto& [id, partition] : busy_) give_up(*partition);
-}
-
 void Producer::give_up(Partition& partition) {
   if (partition.open) close_batch(partition);
   for (const PartitionCore::Expired& gone : partition.core.take_waiting(rules_))

@@ -47,9 +47,6 @@ class Producer {
 
   // For a transactional producer, between transactions: sets the identity for all further records.
   void set_identity(ProducerIdentity identity);
-  // Gives up all batches that wait to be sent, because the transaction will be aborted. Batches in
-  // flight are not affected.
-  void give_up_waiting();
 
  private:
   struct Item {  // one accepted record

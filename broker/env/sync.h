@@ -97,13 +97,6 @@ class Channel {
     filled_.notify_one();
     co_return Result<void>{};
   }
-  // Sends without waiting. Returns false if the channel is full or closed.
-  bool try_send(T value) {
-    if (items_.size() >= capacity_ || is_closed_) return false;
-    items_.push_back(std::move(value));
-    filled_.notify_one();
-    return true;
-  }
   Task<Result<T>> receive() {
     while (items_.empty()) {
       if (is_closed_) co_return fail(ErrorCode::kClosed);

@@ -75,15 +75,6 @@ Result<ProducerIdBlock> decide_producer_ids(int32_t broker_id, const MetadataIma
   return block;
 }
 
-bool is_electable(const PartitionImage& partition, int32_t broker) {
-  const auto has = [broker](const std::vector<int32_t>& brokers) {
-    return std::ranges::find(brokers, broker) != brokers.end();
-  };
-  if (!partition.isr.empty()) return has(partition.isr);
-  if (!partition.eligible_leader_replicas.empty()) return has(partition.eligible_leader_replicas);
-  return partition.last_known_eligible == std::vector<int32_t>{broker};
-}
-
 MetadataRecord decide_election(const TopicImage& topic, int32_t partition, int32_t leader,
                                LeaderEpoch log_epoch) {
   const PartitionImage& now = topic.partitions.at(partition);

@@ -93,10 +93,6 @@ struct ProducerIdBlock {
 };
 Result<ProducerIdBlock> decide_producer_ids(int32_t broker_id, const MetadataImage& image);
 
-// Returns whether the broker can become leader without losing committed records: it is in the ISR
-// or, if the ISR is empty, an eligible leader or the last one known (KIP-966).
-bool is_electable(const PartitionImage& partition, int32_t broker);
-
 // Elects `leader` (-1: none). `log_epoch` is the last leader epoch in that replica's log (-1: it is
 // empty). The new leader epoch signals to clients that the tail of the log may have been lost
 // (KIP-101, KIP-320). It is above `log_epoch` even if a disk fault truncated the metadata log: a

@@ -38,13 +38,6 @@ Result<void> EventLoop::watch(const FileDescriptor& file, FdWatcher& watcher) {
   return {};
 }
 
-void EventLoop::rewatch(const FileDescriptor& file, FdWatcher& watcher) {
-  epoll_event event{};
-  event.events = kEvents;
-  event.data.ptr = &watcher;
-  ASSERT(::epoll_ctl(epoll_.number(), EPOLL_CTL_MOD, file.number(), &event) == 0);
-}
-
 void EventLoop::unwatch(const FileDescriptor& file) {
   epoll_event event{};  // old kernels require one
   ASSERT(::epoll_ctl(epoll_.number(), EPOLL_CTL_DEL, file.number(), &event) == 0);

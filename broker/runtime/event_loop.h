@@ -44,8 +44,6 @@ class EventLoop final : public Executor {
   // Notifies `watcher` of input, output, hang-up and errors until unwatch() or until the descriptor
   // is closed. Fails with kIo.
   Result<void> watch(const FileDescriptor& file, FdWatcher& watcher);
-  // Replaces the watcher of `file`.
-  void rewatch(const FileDescriptor& file, FdWatcher& watcher);
   void unwatch(const FileDescriptor& file);
 
   // Increases each time the loop has polled for events.

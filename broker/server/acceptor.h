@@ -34,7 +34,6 @@ class Acceptor {
   Task<Result<void>> stop();
   // Cancels every connection immediately, whatever it is doing.
   Task<Result<void>> abort();
-  size_t connection_count() const { return connections_.size(); }
   // Returns the number of connections of each listener, by its name.
   std::map<std::string, int64_t> connection_counts() const;
 

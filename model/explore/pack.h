@@ -24,11 +24,6 @@ class Packer {
     ASSERT(value <= 0xff);
     put(static_cast<uint8_t>(value));
   }
-  void u16(uint64_t value) {
-    ASSERT(value <= 0xffff);
-    put(static_cast<uint8_t>(value >> 8));
-    put(static_cast<uint8_t>(value));
-  }
   void u64(uint64_t value) {
     for (int shift = 56; shift >= 0; shift -= 8) put(static_cast<uint8_t>(value >> shift));
   }
@@ -82,10 +77,6 @@ class Unpacker {
   explicit Unpacker(Bytes in) : next_(in.data()), end_(in.data() + in.size()) {}
 
   uint64_t u8() { return get(); }
-  uint64_t u16() {
-    const uint64_t high = get();
-    return high << 8 | get();
-  }
   uint64_t u64() {
     uint64_t value = 0;
     for (int i = 0; i < 8; ++i) value = value << 8 | get();

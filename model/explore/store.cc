@@ -36,12 +36,6 @@ void Store::close_level() {
   closed_count_ = count();
 }
 
-uint64_t Store::states_of_last_level() const {
-  uint64_t states = 0;
-  for (const Segment& segment : levels_.back()) states += segment.count;
-  return states;
-}
-
 Store::Stored Store::find(size_t level, uint32_t rank) const {
   uint64_t left = rank;
   for (size_t i = 0; i < kShards; ++i) {

@@ -57,7 +57,6 @@ class Store {
   void close_level();
   size_t levels() const { return levels_.size(); }
   const std::vector<Chunk>& chunks() const { return chunks_; }  // of the last level
-  uint64_t states_of_last_level() const;
   uint64_t states_in_open_level() const { return count() - closed_count_; }
 
   struct Stored {

@@ -13,21 +13,4 @@ double mean_of_slowest(unsigned count) {
   return mean;
 }
 
-// Mean value analysis: an added customer finds the queues as they were without it.
-Closed solve_closed_network(std::span<const double> demands, double think, unsigned customers) {
-  Closed now{.queues = std::vector<double>(demands.size())};
-  std::vector<double> stays(demands.size());
-  for (unsigned count = 1; count <= customers; ++count) {
-    now.round_trip = 0;
-    for (size_t station = 0; station < demands.size(); ++station) {
-      stays[station] = demands[station] * (1 + now.queues[station]);
-      now.round_trip += stays[station];
-    }
-    now.per_second = count / (think + now.round_trip);
-    for (size_t station = 0; station < demands.size(); ++station)
-      now.queues[station] = now.per_second * stays[station];
-  }
-  return now;
-}
-
 }  // namespace faultline::queueing

@@ -2,9 +2,6 @@
 // Formulas for waiting times, used to estimate latency.
 #pragma once
 
-#include <span>
-#include <vector>
-
 namespace faultline::queueing {
 
 // Returns the mean time in an open station (waiting and service), in units of the service time
@@ -15,15 +12,5 @@ double mean_sojourn_time(double busy, double variation);
 // Returns the mean of the slowest of `count` independent exponential times, in units of their mean.
 // A request with acks=all waits that long.
 double mean_of_slowest(unsigned count);
-
-// A closed network, such as producers that wait for each response before they send again.
-struct Closed {
-  double per_second = 0;
-  double round_trip = 0;       // seconds, without think time
-  std::vector<double> queues;  // mean number of customers at each station
-};
-
-// Exact mean value analysis. `demands` are the seconds that a round trip needs at each station.
-Closed solve_closed_network(std::span<const double> demands, double think, unsigned customers);
 
 }  // namespace faultline::queueing

@@ -68,7 +68,6 @@ class ReplayChooser final : public Chooser {
   explicit ReplayChooser(std::vector<uint64_t> log) : log_(std::move(log)) {}
   size_t pick(std::span<Fiber* const> ready) override;
   bool is_on_track() const override { return is_on_track_; }
-  size_t choices_used() const { return next_; }
 
  private:
   std::vector<uint64_t> log_;

@@ -54,13 +54,6 @@ void Fabric::join(const std::string& from, const std::string& to, const LinkOpti
   trunk.bytes_per_second = options.bytes_per_second;
 }
 
-void Fabric::set_link(NodeId from, NodeId to, LinkOptions options) {
-  HostNetwork* const source = host(from);
-  HostNetwork* const target = host(to);
-  ASSERT(source != nullptr && target != nullptr);
-  link(*source, *target).set_options(std::move(options));
-}
-
 SimConnection& Fabric::connect(HostNetwork& client, uint16_t client_port, HostNetwork& server,
                                uint16_t server_port, uint32_t number) {
   auto connection =

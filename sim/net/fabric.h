@@ -29,7 +29,6 @@ class Fabric {
   // `name` resolves to the machine of `processor` everywhere. "localhost" resolves to the machine
   // that asks.
   HostNetwork& add_host(std::string name, Processor& processor);
-  void set_link(NodeId from, NodeId to, LinkOptions options);
   // Sets the links from the machines of one zone to those of another, or of the same. Between
   // different zones, they all share the bandwidth. Call it before the first connection.
   void join(const std::string& from, const std::string& to, const LinkOptions& options);

@@ -40,7 +40,7 @@ struct LinkPriorities {
 
 struct FabricOptions {
   std::optional<LinkPriorities> priorities;
-  LinkOptions link;  // unless Fabric::set_link() was called
+  LinkOptions link;  // unless Fabric::join() has set other options
   LinkOptions loopback{QuantileTable::constant(microseconds(20)), 0};
 
   size_t send_buffer_bytes = 256 * 1024;

@@ -9,22 +9,16 @@ namespace faultline::calibrate {
 namespace {
 
 constexpr std::string_view kScenario = R"({
-  "name": "calibration", "cluster": { "brokers": ["b1"] PROFILE }, "topics": { "unused": {} },
+  "name": "calibration", "cluster": { "brokers": ["b1"] }, "topics": { "unused": {} },
   "clients": [ { "id": "load", "type": "producer", "topic": "unused" } ],
   "until": { "time": "1h" } })";
 // Client and broker share a machine, so the broker's price list covers the cost of a byte.
 constexpr int64_t kLoopbackBandwidth = 100'000'000'000;
 
-std::string scenario_text(std::string_view profile) {
-  std::string text(kScenario);
-  text.replace(text.find("PROFILE"), 7, profile);
-  return text;
-}
-
 }  // namespace
 
 scenarios::Scenario scenario_under(const Profile& profile) {
-  scenarios::ParseOutcome outcome = scenarios::parse_scenario(scenario_text(""), "calibration");
+  scenarios::ParseOutcome outcome = scenarios::parse_scenario(kScenario, "calibration");
   ASSERT(outcome.ok());
   scenarios::Cluster& cluster = outcome.scenario.cluster;
   cluster.cpu.costs = profile.costs;
@@ -49,20 +43,6 @@ std::string to_json(const Profile& profile) {
   for (const std::string_view section : {"cpu", "network", "disk"})
     if (const auto* member = cluster.find(section)) file.members.push_back(*member);
   return scenarios::print_json(file) + "\n";
-}
-
-Result<Profile> parse_profile(std::string_view text, const std::string& file_name) {
-  const scenarios::ParseOutcome outcome = scenarios::parse_scenario(
-      scenario_text(R"(, "profile": "./measured")"), file_name, {}, nullptr,
-      [&](const std::string&) -> Result<std::string> { return std::string(text); });
-  if (!outcome.ok()) return fail(ErrorCode::kInvalidArgument, outcome.to_string());
-  const scenarios::Cluster& cluster = outcome.scenario.cluster;
-  return Profile{.notes = {},
-                 .costs = cluster.cpu.costs,
-                 .client_costs = cluster.cpu.client_costs,
-                 .network = cluster.network.latency,
-                 .write = cluster.disk.write,
-                 .fsync = cluster.disk.fsync};
 }
 
 }  // namespace faultline::calibrate

@@ -27,7 +27,5 @@ inline constexpr std::string_view kBroker = "b1";
 inline constexpr std::string_view kClient = "load";
 
 std::string to_json(const Profile& profile);
-// Fails with kInvalidArgument; the message has file, line and column.
-Result<Profile> parse_profile(std::string_view text, const std::string& file_name);
 
 }  // namespace faultline::calibrate

@@ -236,19 +236,6 @@ TEST(Election, raises_the_epoch_by_one_and_above_what_the_log_knows) {
   EXPECT_EQ(elect(std::numeric_limits<LeaderEpoch>::max()).leader_epoch, before.leader_epoch + 7);
 }
 
-TEST(Election, is_open_to_who_has_all_that_is_committed) {
-  PartitionImage partition;
-  EXPECT_FALSE(is_electable(partition, 1));
-  partition.last_known_eligible = {1};
-  EXPECT_TRUE(is_electable(partition, 1)) << "there is no other eligible replica";
-  partition.eligible_leader_replicas = {2, 3};
-  EXPECT_FALSE(is_electable(partition, 1));
-  EXPECT_TRUE(is_electable(partition, 3));
-  partition.isr = {1};
-  EXPECT_TRUE(is_electable(partition, 1));
-  EXPECT_FALSE(is_electable(partition, 3)) << "the ISR may have committed records without it";
-}
-
 TEST(Election, from_outside_the_isr_makes_the_leader_all_of_it) {
   MetadataImage image =
       with_partitions(cluster(1), decide_create_topics({topic("t")}, cluster(1), view()).records);

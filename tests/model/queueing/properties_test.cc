@@ -29,36 +29,6 @@ TEST(Queues, more_work_never_waits_less) {
     EXPECT_LE(mean_sojourn_time(busy, variation), mean_sojourn_time(busier, variation)) << seed;
     EXPECT_LE(mean_sojourn_time(busy, variation), mean_sojourn_time(busy, wilder)) << seed;
     EXPECT_GE(mean_sojourn_time(busy, variation), 1) << seed;
-    std::vector<double> demands;
-    for (uint64_t i = 0; i <= draws.below(5); ++i) demands.push_back(between(draws, 1e-4, 1e-2));
-    std::vector<double> heavier = demands;
-    heavier[draws.below(heavier.size())] *= between(draws, 1, 3);
-    const double think = between(draws, 0, 0.05);
-    const auto customers = static_cast<unsigned>(draws.between(1, 40));
-    const Closed now = solve_closed_network(demands, think, customers);
-    EXPECT_LE(now.round_trip,
-              solve_closed_network(demands, think, customers + 1).round_trip + 1e-12)
-        << seed;
-    EXPECT_LE(now.round_trip, solve_closed_network(heavier, think, customers).round_trip + 1e-12)
-        << seed;
-  }
-}
-
-// Little's law: the number of customers in a system equals the arrival rate times the time that
-// each stays.
-TEST(Queues, as_many_are_there_as_come_while_one_stays) {
-  for (uint64_t seed = 0; seed < kSeeds && !HasFailure(); ++seed) {
-    Draws draws(seed, stream_id("little"), 0);
-    std::vector<double> demands;
-    for (uint64_t i = 0; i <= draws.below(6); ++i) demands.push_back(between(draws, 1e-4, 1e-2));
-    const double think = between(draws, 0, 0.05);
-    const auto customers = static_cast<unsigned>(draws.between(1, 60));
-    const Closed closed = solve_closed_network(demands, think, customers);
-    const double queued = std::reduce(closed.queues.begin(), closed.queues.end());
-    EXPECT_NEAR(queued, closed.per_second * closed.round_trip, 1e-9 * customers) << seed;
-    EXPECT_NEAR(queued + closed.per_second * think, customers, 1e-9 * customers) << seed;
-    EXPECT_LE(closed.per_second * std::ranges::max(demands), 1 + 1e-12)
-        << seed;  // no station exceeds its capacity
   }
 }
 

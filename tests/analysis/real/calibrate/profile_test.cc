@@ -5,8 +5,30 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/harness/schema/parse.h"
+
 namespace faultline::calibrate {
 namespace {
+
+constexpr std::string_view kWithProfile = R"({
+  "name": "measured", "cluster": { "brokers": ["b1"], "profile": "./measured" },
+  "topics": { "t": {} }, "clients": [ { "id": "load", "type": "producer", "topic": "t" } ],
+  "until": { "time": "1h" } })";
+
+// Reads a profile as `run` does: through a scenario that names it.
+Result<Profile> parse_profile(std::string_view text, const std::string& file_name) {
+  const scenarios::ParseOutcome outcome = scenarios::parse_scenario(
+      kWithProfile, file_name, {}, nullptr,
+      [&](const std::string&) -> Result<std::string> { return std::string(text); });
+  if (!outcome.ok()) return fail(ErrorCode::kInvalidArgument, outcome.to_string());
+  const scenarios::Cluster& cluster = outcome.scenario.cluster;
+  return Profile{.notes = {},
+                 .costs = cluster.cpu.costs,
+                 .client_costs = cluster.cpu.client_costs,
+                 .network = cluster.network.latency,
+                 .write = cluster.disk.write,
+                 .fsync = cluster.disk.fsync};
+}
 
 TEST(ProfileFile, is_read_as_it_was_written) {
   Profile profile;
