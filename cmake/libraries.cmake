@@ -7,7 +7,7 @@ if(FAULTLINE_WASM)
 endif()
 find_package(fmt REQUIRED)
 
-foreach(name lz4 snappy z zstd ssl crypto yaml)
+foreach(name lz4 snappy z zstd ssl crypto xxhash yaml)
   set(file_names lib${name}.a ${name})
   if(FAULTLINE_LIBCXX)
     set(file_names ${name})  # libsnappy.a needs the other standard library
@@ -19,6 +19,9 @@ foreach(name lz4 snappy z zstd ssl crypto yaml)
 endforeach()
 
 set_target_properties(ssl PROPERTIES INTERFACE_LINK_LIBRARIES crypto)
+# The static libraries of Debian 13 need these.
+set_target_properties(lz4 PROPERTIES INTERFACE_LINK_LIBRARIES xxhash)
+set_target_properties(crypto PROPERTIES INTERFACE_LINK_LIBRARIES "z;zstd")
 
 # re2 has a C++ interface, so it is missing in builds with another standard library. Newer versions
 # need abseil, which only the shared library includes.

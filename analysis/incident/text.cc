@@ -12,7 +12,7 @@
 namespace faultline::incident {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string json;
   append_json_string(json, text);
   return json;
@@ -33,7 +33,7 @@ template <class Values>
 std::string object_json(const Values& values) {
   std::string json;
   for (const auto& [name, value] : values)
-    json += fmt::format("{}{}:{}", json.empty() ? "" : ",", quoted(name), quoted(value));
+    json += fmt::format("{}{}:{}", json.empty() ? "" : ",", in_quotes(name), in_quotes(value));
   return "{" + json + "}";
 }
 
@@ -130,30 +130,30 @@ std::string facts_json(const Understood& understood) {
   for (const Fact& fact : understood.facts) {
     facts += fmt::format(
         R"({}{{"time":{},"file":{},"line":{},"text":{},"more":{}}})", facts.empty() ? "" : ",",
-        fact.time_ms ? quoted(time_text(*fact.time_ms)) : "null",
-        quoted(understood.files[fact.file].name), fact.line, quoted(fact.text), fact.more);
+        fact.time_ms ? in_quotes(time_text(*fact.time_ms)) : "null",
+        in_quotes(understood.files[fact.file].name), fact.line, in_quotes(fact.text), fact.more);
   }
   std::string settings;
   for (const Settings& each : understood.settings)
-    settings +=
-        fmt::format(R"({}{{"owner":"{}","name":{},"file":{},"line":{},"values":{}}})",
-                    settings.empty() ? "" : ",", owner_text(each.owner), quoted(each.name),
-                    quoted(understood.files[each.file].name), each.line, object_json(each.values));
+    settings += fmt::format(R"({}{{"owner":"{}","name":{},"file":{},"line":{},"values":{}}})",
+                            settings.empty() ? "" : ",", owner_text(each.owner),
+                            in_quotes(each.name), in_quotes(understood.files[each.file].name),
+                            each.line, object_json(each.values));
   std::string topics;
   for (const auto& [name, topic] : understood.topics)
     topics += fmt::format(R"({}{}:{{"partitions":{},"copies":{},"leaderless":{},"config":{}}})",
-                          topics.empty() ? "" : ",", quoted(name), topic.partitions, topic.copies,
-                          topic.leaderless, object_json(topic.config));
+                          topics.empty() ? "" : ",", in_quotes(name), topic.partitions,
+                          topic.copies, topic.leaderless, object_json(topic.config));
   std::string files;
   for (const ReadFile& file : understood.files)
     files += fmt::format(R"({}{{"name":{},"lines":{},"understood":{},"shift_ms":{},"refused":{}}})",
-                         files.empty() ? "" : ",", quoted(file.name), file.lines, file.understood,
-                         file.shift_ms, quoted(file.refused));
+                         files.empty() ? "" : ",", in_quotes(file.name), file.lines,
+                         file.understood, file.shift_ms, in_quotes(file.refused));
   return fmt::format(
       R"({{"zone":"{}","kafka_version":{},"facts":[{}],"settings":[{}],"topics":{{{}}},"files":[{}]}})"
       "\n",
-      zone_text(understood.zone_minutes), quoted(understood.kafka_version), facts, settings, topics,
-      files);
+      zone_text(understood.zone_minutes), in_quotes(understood.kafka_version), facts, settings,
+      topics, files);
 }
 
 }  // namespace faultline::incident

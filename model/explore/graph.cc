@@ -10,7 +10,7 @@
 namespace faultline::model {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string result = "\"";
   for (const char c : text) {
     if (c == '"' || c == '\\') result += '\\';
@@ -52,13 +52,13 @@ class Drawing {
     const Fields fields = expander_->describe(state);
     for (const Fields::Field& field : fields.all())
       label += fmt::format("{}: {}\n", field.name, field.value);
-    text_ += fmt::format("  s{} [label={}{}{}];\n", number, quoted(label),
+    text_ += fmt::format("  s{} [label={}{}{}];\n", number, in_quotes(label),
                          is_initial ? ", penwidth=3" : "",
                          expansion_.violated >= 0 ? ", color=red" : "");
     for (const Expansion::Item& item : expansion_.items)
       text_ += fmt::format(
           "  s{} -> s{} [label={}{}];\n", number, number_of(expansion_.packed(item)),
-          quoted(expander_->step_text(item.step)), item.violated >= 0 ? ", color=red" : "");
+          in_quotes(expander_->step_text(item.step)), item.violated >= 0 ? ", color=red" : "");
   }
 
   std::unique_ptr<Expander> expander_;
