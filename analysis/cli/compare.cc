@@ -24,7 +24,7 @@ namespace faultline::cli {
 namespace {
 
 constexpr search::Measure kViolated{.name = "violated", .title = "failed runs"};
-constexpr search::Measure kShown{.name = "the symptom"};
+constexpr search::Measure kSymptomShown{.name = "the symptom"};
 
 constexpr search::Measure kStall{.name = "worst stall", .is_time = true};
 constexpr search::Measure kCatchUp{.name = "longest catch-up", .is_time = true};
@@ -104,7 +104,7 @@ void play_all(const CompareOptions& options, bool is_second, const Console& cons
 std::vector<search::Line> lines_with_verdict(const Side& side, bool has_catch_ups) {
   std::vector<search::Line> lines = lines_of(side.scenario, side.results);
   search::Line verdict{.client = "run", .measure = &kViolated, .values = {}};
-  search::Line shown{.client = "run", .measure = &kShown, .values = {}};
+  search::Line shown{.client = "run", .measure = &kSymptomShown, .values = {}};
   search::Line stall{.client = "run", .measure = &kStall, .values = {}};
   search::Line catch_up{.client = "run", .measure = &kCatchUp, .values = {}};
   for (const auto& [seed, outcome] : side.results.outcomes) {
@@ -127,7 +127,7 @@ struct Effect {
   std::string_view text;
 };
 std::vector<Effect> effects() {
-  std::vector<Effect> all = {{kShown.name, "show the symptom"}};
+  std::vector<Effect> all = {{kSymptomShown.name, "show the symptom"}};
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (!kind.is_mild()) all.push_back({kind.figure, kind.effect});
   all.insert(all.end(), {{"in doubt", "leave the outcome of records unknown"},

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "analysis/layout/prices.h"
 #include "model/queueing/stations.h"
 #include "scenarios/harness/schema/latency_table.h"
 
@@ -13,7 +14,6 @@ namespace {
 constexpr size_t kRecords = 10'000;
 constexpr double kBusyMax = 0.99;  // a queue that only grows has no mean
 constexpr double kVariation = 1;   // of service times, because requests vary in size
-constexpr double kPicosecond = 1e-12;
 
 class Ways {
  public:

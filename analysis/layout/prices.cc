@@ -10,8 +10,6 @@
 namespace faultline::layout {
 namespace {
 
-constexpr double kPicosecond = 1e-12;
-
 // Measured loads were between these multiples of the predicted ones (measured.md).
 constexpr double kLeastCarried = 0.65;
 constexpr double kMostCarried = 1.3;

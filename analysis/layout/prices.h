@@ -12,6 +12,8 @@
 
 namespace faultline::layout {
 
+inline constexpr double kPicosecond = 1e-12;
+
 // Returns the clients that a cluster was planned for, on the simulator's default machines.
 Machines machines_of(const Planned& planned);
 // Returns the costs of work in a profile that is built into the program; nothing for other names.

@@ -12,7 +12,6 @@ namespace faultline::review {
 
 namespace {
 
-using scenarios::Client;
 using scenarios::FaultKind;
 using scenarios::Scenario;
 
@@ -26,7 +25,7 @@ constexpr size_t kPlacesMax = 8;
 constexpr size_t kTopicRunsMax = 4;
 constexpr std::string_view kSample = R"({"id": "{{id}}", "amount": 42})";
 
-Client application(const Program& program, const Surroundings& around) {
+scenarios::Client application(const Program& program, const Surroundings& around) {
   return {.id = program.name,
           .type = scenarios::ClientType::kApplication,
           .command = program.command,
@@ -35,31 +34,34 @@ Client application(const Program& program, const Surroundings& around) {
           .shares_ports = true};
 }
 
-Client list_of(const Service& service, const Surroundings& around, std::string_view suffix = {}) {
-  Client list = application({std::string(kListClient).append(suffix), service.results}, around);
+scenarios::Client list_of(const Service& service, const Surroundings& around,
+                          std::string_view suffix = {}) {
+  scenarios::Client list =
+      application({std::string(kListClient).append(suffix), service.results}, around);
   list.is_at_end = true;
   list.results_of = std::string(service.main.name).append(suffix);
   return list;
 }
 
 // A producer writes to its topics in turn, so the samples of each topic are interleaved.
-Client feed(const Service& service, const Surroundings& around, Duration start, int64_t count,
-            int64_t per_second) {
+scenarios::Client feed(const Service& service, const Surroundings& around, Duration start,
+                       int64_t count, int64_t per_second) {
   const std::string name(count == kEarlyInputs ? kEarlyClient : kLateClient);
   if (!service.send.empty()) {
-    Client sender = application({name, service.send}, around);
+    scenarios::Client sender = application({name, service.send}, around);
     sender.start = start;
     sender.inputs = count;
     sender.input_interval = milliseconds(1000 / per_second);
     return sender;
   }
-  Client client{.id = name,
-                .topics = {around.fed.begin(), around.fed.end()},
-                .start = start,
-                .stop = start + seconds(count) / per_second - milliseconds(1),
-                .rate = {per_second, seconds(1)},
-                .arrivals = scenarios::Arrivals::kEven,
-                .keys = {scenarios::KeyDistribution::kSequence, kInputs - kEarlyInputs + 1}};
+  scenarios::Client client{
+      .id = name,
+      .topics = {around.fed.begin(), around.fed.end()},
+      .start = start,
+      .stop = start + seconds(count) / per_second - milliseconds(1),
+      .rate = {per_second, seconds(1)},
+      .arrivals = scenarios::Arrivals::kEven,
+      .keys = {scenarios::KeyDistribution::kSequence, kInputs - kEarlyInputs + 1}};
   size_t most = 1;
   for (const auto& [topic, samples] : service.samples) most = std::max(most, samples.size());
   for (size_t i = 0; i < std::min<size_t>(most, kEarlyInputs); ++i)
@@ -88,12 +90,12 @@ Scenario scenario_until(Duration end, const Service& service, const Surroundings
                              {"transaction.state.log.num.partitions", "3"}};
   for (const std::string& topic : around.topics) scenario.topics.push_back({topic, 3, 3, {}, {}});
   if (scenario.topics.empty()) scenario.topics.push_back({"faultline-unused", 3, 3, {}, {}});
-  Client& main = scenario.clients.emplace_back(application(service.main, around));
+  scenarios::Client& main = scenario.clients.emplace_back(application(service.main, around));
   main.is_service = around.has_inputs;
   main.start =
       seconds((service.others.empty() ? 0 : 5) + (is_shifted && !around.has_inputs ? 7 : 0));
   for (const Program& program : service.others) {
-    Client& other = scenario.clients.emplace_back(application(program, around));
+    scenarios::Client& other = scenario.clients.emplace_back(application(program, around));
     if (!around.sources.contains(program.name)) continue;
     other.start = begin + (is_shifted ? milliseconds(700) : Duration{});
     other.stop = end + seconds(5);
@@ -177,7 +179,7 @@ class FailureList {
     const Duration pause = session() + seconds(15);
     begin("pause", "one of two instances pauses beyond its session",
           std::max(kFailure, pause + seconds(5)));
-    Client second = scenario_.clients.front();
+    scenarios::Client second = scenario_.clients.front();
     second.id += kSecondInstance;
     scenario_.clients.push_back(std::move(second));
     if (!service_.results.empty())

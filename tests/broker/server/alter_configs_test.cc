@@ -10,8 +10,8 @@
 namespace faultline::server {
 namespace {
 
-constexpr int8_t kTopic = 2;
-constexpr int8_t kBroker = 4;
+constexpr int8_t kOfTopic = 2;
+constexpr int8_t kOfBroker = 4;
 constexpr int8_t kSet = 0;
 constexpr int8_t kDelete = 1;
 
@@ -55,15 +55,15 @@ class AlterConfigs : public BrokerTest {
 
 TEST_F(AlterConfigs, a_topic_obeys_at_once_and_after_a_restart) {
   EXPECT_EQ(put_large(), KafkaError::kNone);
-  EXPECT_EQ(alter(kTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
   for (int restarts = 0; restarts < 2; ++restarts) {
     EXPECT_EQ(put_large(), KafkaError::kMessageTooLarge);
-    EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "1000 from 1 of 1 5");
+    EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "1000 from 1 of 1 5");
     kill_and_start();
   }
-  EXPECT_EQ(alter(kTopic, "t", "max.message.bytes", std::nullopt), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "max.message.bytes", std::nullopt), KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kNone);
-  EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "1048588 from 5 of 5");
+  EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "1048588 from 5 of 5");
 }
 
 TEST_F(AlterConfigs, a_log_in_use_changes_its_retention) {
@@ -71,7 +71,7 @@ TEST_F(AlterConfigs, a_log_in_use_changes_its_retention) {
   put("t", make_batch({"a"}, now_ms));
   machine_.advance(seconds(301));
   EXPECT_EQ(list("t", -2).offset, 0);
-  EXPECT_EQ(alter(kTopic, "t", "retention.ms", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "retention.ms", "1000"), KafkaError::kNone);
   machine_.advance(seconds(301));
   EXPECT_EQ(list("t", -2).offset, 1);
 }
@@ -82,7 +82,7 @@ TEST_F(AlterConfigs, a_log_in_use_begins_to_flush) {
   size_t before = flushed();
   put("t", make_batch({"a"}));
   EXPECT_EQ(flushed(), before);
-  EXPECT_EQ(alter(kTopic, "t", "flush.messages", "1"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "flush.messages", "1"), KafkaError::kNone);
   before = flushed();
   put("t", make_batch({"b"}));
   EXPECT_GT(flushed(), before);
@@ -93,7 +93,7 @@ TEST_F(AlterConfigs, batches_are_stored_with_the_codec_that_is_asked_for) {
     return wire::parse_batch(get("t", offset).records->view())->compression();
   };
   put("t", make_batch({"a"}));
-  EXPECT_EQ(alter(kTopic, "t", "compression.type", "gzip"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "compression.type", "gzip"), KafkaError::kNone);
   put("t", make_batch({"b"}));
   EXPECT_EQ(stored(0), wire::Compression::kNone);
   EXPECT_EQ(stored(1), wire::Compression::kGzip);
@@ -101,21 +101,21 @@ TEST_F(AlterConfigs, batches_are_stored_with_the_codec_that_is_asked_for) {
 
 TEST_F(AlterConfigs, all_topics_follow_their_broker_unless_they_know_better) {
   make_topic("own", {{"max.message.bytes", "900"}});
-  EXPECT_EQ(alter(kBroker, "", "message.max.bytes", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "", "message.max.bytes", "1000"), KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kMessageTooLarge);
-  EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "1000 from 3 of 3 5");
-  EXPECT_EQ(told(kTopic, "own", "max.message.bytes"), "900 from 1 of 1 3 5");
-  EXPECT_EQ(told(kBroker, "", "message.max.bytes"), "1000 from 3 of 3");
-  EXPECT_EQ(told(kBroker, "1", "message.max.bytes"), "1000 from 3 of 3 5");
+  EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "1000 from 3 of 3 5");
+  EXPECT_EQ(told(kOfTopic, "own", "max.message.bytes"), "900 from 1 of 1 3 5");
+  EXPECT_EQ(told(kOfBroker, "", "message.max.bytes"), "1000 from 3 of 3");
+  EXPECT_EQ(told(kOfBroker, "1", "message.max.bytes"), "1000 from 3 of 3 5");
   // The setting for a single broker takes precedence.
-  EXPECT_EQ(alter(kBroker, "1", "message.max.bytes", "9000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "message.max.bytes", "9000"), KafkaError::kNone);
   for (int restarts = 0; restarts < 2; ++restarts) {
     EXPECT_EQ(put_large(), KafkaError::kNone);
-    EXPECT_EQ(told(kBroker, "1", "message.max.bytes"), "9000 from 2 of 2 3 5");
-    EXPECT_EQ(told(kBroker, "", "message.max.bytes"), "1000 from 3 of 3");
+    EXPECT_EQ(told(kOfBroker, "1", "message.max.bytes"), "9000 from 2 of 2 3 5");
+    EXPECT_EQ(told(kOfBroker, "", "message.max.bytes"), "1000 from 3 of 3");
     kill_and_start();
   }
-  EXPECT_EQ(alter(kBroker, "1", "message.max.bytes", std::nullopt), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "message.max.bytes", std::nullopt), KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kMessageTooLarge);
   const auto created = client_->call(7, create_request("later")).topics.at(0);
   for (const auto& config : *created.configs)
@@ -127,11 +127,11 @@ TEST_F(AlterConfigs, what_is_set_before_the_start_counts_less) {
   machine_.stop();
   machine_.config.configs["message.max.bytes"] = "2000";
   start();
-  EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "2000 from 4 of 4 5");
+  EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "2000 from 4 of 4 5");
   EXPECT_EQ(put_large(), KafkaError::kMessageTooLarge);
-  EXPECT_EQ(alter(kBroker, "", "message.max.bytes", "9000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "", "message.max.bytes", "9000"), KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kNone);
-  EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "9000 from 3 of 3 4 5");
+  EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "9000 from 3 of 3 4 5");
 }
 
 TEST_F(AlterConfigs, what_only_kafka_or_a_plugin_knows_is_told_too) {
@@ -139,49 +139,49 @@ TEST_F(AlterConfigs, what_only_kafka_or_a_plugin_knows_is_told_too) {
   machine_.stop();
   machine_.config.other_configs["log.cleaner.threads"] = "1";
   start();
-  EXPECT_EQ(alter(kBroker, "", "log.cleaner.threads", "2"), KafkaError::kNone);
-  EXPECT_EQ(alter(kBroker, "1", "log.cleaner.threads", "3"), KafkaError::kNone);
-  EXPECT_EQ(alter(kBroker, "1", "my.own", "secret"), KafkaError::kNone);
-  EXPECT_EQ(told(kBroker, "1", "log.cleaner.threads"), "3 from 2 of 2 3 4 5");
-  EXPECT_EQ(told(kBroker, "", "log.cleaner.threads"), "2 from 3 of 3");
-  EXPECT_EQ(told(kBroker, "1", "my.own"), "null from 2 of 2");
+  EXPECT_EQ(alter(kOfBroker, "", "log.cleaner.threads", "2"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "log.cleaner.threads", "3"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "my.own", "secret"), KafkaError::kNone);
+  EXPECT_EQ(told(kOfBroker, "1", "log.cleaner.threads"), "3 from 2 of 2 3 4 5");
+  EXPECT_EQ(told(kOfBroker, "", "log.cleaner.threads"), "2 from 3 of 3");
+  EXPECT_EQ(told(kOfBroker, "1", "my.own"), "null from 2 of 2");
 }
 
 // kafka-python asks which configurations there are before it changes one.
 TEST_F(AlterConfigs, a_broker_lists_what_kafka_lists) {
-  EXPECT_EQ(told(kBroker, "1", "num.replica.fetchers"), "1 from 5 of 5");
-  EXPECT_EQ(told(kBroker, "1", "advertised.listeners"), "null from 5 of");
+  EXPECT_EQ(told(kOfBroker, "1", "num.replica.fetchers"), "1 from 5 of 5");
+  EXPECT_EQ(told(kOfBroker, "1", "advertised.listeners"), "null from 5 of");
 }
 
 TEST_F(AlterConfigs, a_broker_takes_fewer_connections_from_now_on) {
-  EXPECT_EQ(alter(kBroker, "1", "max.connections.per.ip", "1"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "max.connections.per.ip", "1"), KafkaError::kNone);
   TestClient second(machine_);
   EXPECT_TRUE(second.is_closed());
 }
 
 TEST_F(AlterConfigs, who_waits_for_a_place_gets_one_when_there_are_more) {
-  EXPECT_EQ(alter(kBroker, "1", "max.connections", "1"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "max.connections", "1"), KafkaError::kNone);
   TestClient late(machine_);
   late.post(0, wire::ApiVersionsRequest());
   machine_.advance(seconds(2));
   EXPECT_FALSE(late.receive());
-  EXPECT_EQ(alter(kBroker, "1", "max.connections", "2"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "1", "max.connections", "2"), KafkaError::kNone);
   machine_.advance(seconds(1));
   EXPECT_TRUE(late.receive());
 }
 
 TEST_F(AlterConfigs, changes_can_be_tried_out) {
-  Request request = changing(kTopic, "t", "max.message.bytes", "1000");
+  Request request = changing(kOfTopic, "t", "max.message.bytes", "1000");
   request.validate_only = true;
   EXPECT_EQ(client_->call(0, request).responses.at(0).error_code, KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kNone);
-  EXPECT_EQ(told(kTopic, "t", "max.message.bytes"), "1048588 from 5 of 5");
+  EXPECT_EQ(told(kOfTopic, "t", "max.message.bytes"), "1048588 from 5 of 5");
 }
 
 TEST_F(AlterConfigs, one_bad_resource_does_not_harm_the_others) {
-  Request request = changing(kTopic, "none", "max.message.bytes", "1000");
-  request.resources.push_back(changing(kTopic, "t", "max.message.bytes", "1000").resources[0]);
-  request.resources.push_back(changing(kBroker, "1", "num.partitions", "2").resources[0]);
+  Request request = changing(kOfTopic, "none", "max.message.bytes", "1000");
+  request.resources.push_back(changing(kOfTopic, "t", "max.message.bytes", "1000").resources[0]);
+  request.resources.push_back(changing(kOfBroker, "1", "num.partitions", "2").resources[0]);
   const auto response = client_->call(1, request);
   ASSERT_EQ(response.responses.size(), 3u);
   EXPECT_EQ(response.responses[0].error_code, KafkaError::kUnknownTopicOrPartition);
@@ -191,15 +191,15 @@ TEST_F(AlterConfigs, one_bad_resource_does_not_harm_the_others) {
 }
 
 TEST_F(AlterConfigs, the_old_way_replaces_all_that_was_set) {
-  EXPECT_EQ(alter(kTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
   wire::AlterConfigsRequest request;
   auto& resource = request.resources.emplace_back();
-  resource.resource_type = kTopic;
+  resource.resource_type = kOfTopic;
   resource.resource_name = "t";
   resource.configs.push_back({"flush.ms", "500"});
   EXPECT_EQ(client_->call(2, request).responses.at(0).error_code, KafkaError::kNone);
   EXPECT_EQ(put_large(), KafkaError::kNone);
-  EXPECT_EQ(told(kTopic, "t", "flush.ms"), "500 from 1 of 1");
+  EXPECT_EQ(told(kOfTopic, "t", "flush.ms"), "500 from 1 of 1");
   resource.configs.push_back({"flush.messages", std::nullopt});
   EXPECT_EQ(client_->call(0, request).responses.at(0).error_code, KafkaError::kInvalidRequest);
 }
@@ -213,11 +213,11 @@ TEST_F(AlterConfigs, what_has_no_effect_is_told) {
     return warnings;
   };
   using Lines = std::vector<std::string>;
-  EXPECT_EQ(alter(kTopic, "t", "segment.jitter.ms", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "segment.jitter.ms", "1000"), KafkaError::kNone);
   EXPECT_EQ(told(), Lines{});
-  EXPECT_EQ(alter(kTopic, "t", "preallocate", "true"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "preallocate", "true"), KafkaError::kNone);
   EXPECT_EQ(told(), Lines{"topic t: preallocate has no effect here"});
-  EXPECT_EQ(alter(kBroker, "", "num.io.threads", "16"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfBroker, "", "num.io.threads", "16"), KafkaError::kNone);
   EXPECT_EQ(told(), Lines{"broker defaults: num.io.threads has no effect here"});
   make_topic("u", {{"remote.storage.enable", "false"}, {"preallocate", "false"}});
   EXPECT_EQ(told(), Lines{"topic u: preallocate, remote.storage.enable have no effect here"});
@@ -227,7 +227,7 @@ TEST_F(AlterConfigs, what_has_no_effect_is_told) {
 }
 
 TEST_F(AlterConfigs, a_topic_that_is_made_again_begins_anew) {
-  EXPECT_EQ(alter(kTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
+  EXPECT_EQ(alter(kOfTopic, "t", "max.message.bytes", "1000"), KafkaError::kNone);
   wire::DeleteTopicsRequest request;
   request.topic_names = {"t"};
   client_->call(5, request);

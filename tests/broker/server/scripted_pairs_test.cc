@@ -21,13 +21,14 @@ using Strings = std::set<std::string_view>;
 
 // Returns the letter with which names in this field begin: topic, partition, group, transaction.
 std::string letter_of(std::string_view field) {
-  static const Strings kTopic = {"name", "topic", "topic_id", "topic_names", "resource_name"};
+  static const Strings kTopicFields = {"name", "topic", "topic_id", "topic_names", "resource_name"};
   static const Strings kNumber = {"index", "partition", "partitions", "partition_index",
                                   "partition_indexes"};
-  static const Strings kGroup = {"group_id", "groups", "groups_names", "key", "coordinator_keys"};
-  if (kTopic.contains(field)) return "T";
+  static const Strings kGroupFields = {"group_id", "groups", "groups_names", "key",
+                                       "coordinator_keys"};
+  if (kTopicFields.contains(field)) return "T";
   if (kNumber.contains(field)) return "P";
-  if (kGroup.contains(field)) return "G";
+  if (kGroupFields.contains(field)) return "G";
   return field.ends_with("transactional_id") ? "X" : "";
 }
 

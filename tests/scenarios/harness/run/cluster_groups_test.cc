@@ -10,7 +10,7 @@
 namespace faultline::scenarios {
 namespace {
 
-constexpr const char* kText = R"({ "version": 1, "name": "moving-group",
+constexpr const char* kMovingGroup = R"({ "version": 1, "name": "moving-group",
   "cluster": { "brokers": ["b1", "b2", "b3"], "config": { "offsets.topic.num.partitions": 1,
     "broker.session.timeout.ms": 3000, "broker.heartbeat.interval.ms": 500 } },
   "topics": { "orders": { "partitions": 2, "replication": 3, "config": { "min.insync.replicas": 2 } } },
@@ -27,7 +27,7 @@ constexpr const char* kText = R"({ "version": 1, "name": "moving-group",
   "until": { "time": "50s", "settle": "15s" } })";
 
 std::string text_with(const std::string& fault) {
-  std::string text = kText;
+  std::string text = kMovingGroup;
   for (size_t at = text.find("FAULT"); at != std::string::npos; at = text.find("FAULT"))
     text.replace(at, 5, fault);
   return text;

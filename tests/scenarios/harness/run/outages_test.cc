@@ -14,7 +14,7 @@
 namespace faultline::scenarios {
 namespace {
 
-std::string cluster_with(const std::string& faults, const std::string& more = "") {
+std::string cluster_with_outage(const std::string& faults, const std::string& more = "") {
   return R"({ "name": "outages", "cluster": { "brokers": [
       { "id": "b1", "rack": "east" }, { "id": "b2", "rack": "west" }, { "id": "b3", "rack": "north" },
       { "id": "b4", "rack": "west" } ] },
@@ -34,7 +34,7 @@ std::set<int32_t> hit_by(const Scenario& scenario, uint64_t seed) {
 }
 
 TEST(Outages, of_a_rack_hit_each_of_its_brokers_at_one_instant) {
-  const Scenario west = parsed(cluster_with(
+  const Scenario west = parsed(cluster_with_outage(
       R"({ "timeline": [ { "between": ["3s", "9s"], "kind": "power_loss", "rack": "west" } ] })"));
   const sim::FaultPlan plan = derive_plan(west, 5);
   ASSERT_EQ(plan.faults.size(), 2u);
@@ -42,14 +42,14 @@ TEST(Outages, of_a_rack_hit_each_of_its_brokers_at_one_instant) {
   EXPECT_NE(plan.faults[0].id, plan.faults[1].id);
   EXPECT_EQ(hit_by(west, 5), (std::set{2, 4}));
   EXPECT_EQ(
-      hit_by(parsed(cluster_with(
+      hit_by(parsed(cluster_with_outage(
                  R"({ "timeline": [ { "at": "3s", "kind": "power_loss", "rack": "all" } ] })")),
              5),
       (std::set{1, 2, 3, 4}));
 }
 
 TEST(Outages, of_any_rack_hit_one_that_the_seed_draws) {
-  const Scenario any = parsed(cluster_with(
+  const Scenario any = parsed(cluster_with_outage(
       R"({ "random": { "budget": { "power_loss": { "count": 1, "rack": "any" } } } })"));
   std::set<std::set<int32_t>> seen;
   for (uint64_t seed = 1; seed <= 50; ++seed) seen.insert(hit_by(any, seed));
@@ -57,7 +57,7 @@ TEST(Outages, of_any_rack_hit_one_that_the_seed_draws) {
 }
 
 TEST(Outages, cut_a_rack_off_as_a_whole) {
-  const Scenario cut = parsed(cluster_with(
+  const Scenario cut = parsed(cluster_with_outage(
       R"({ "timeline": [ { "at": "3s", "kind": "partition", "rack": "west", "for": "5s" } ] })"));
   const sim::FaultPlan plan = derive_plan(cut, 1);
   ASSERT_EQ(plan.faults.size(), 1u);
@@ -67,14 +67,14 @@ TEST(Outages, cut_a_rack_off_as_a_whole) {
 
 // Copies are spread over racks, so one rack may lose what it has not synced.
 TEST(Outages, in_budget_hit_racks_that_hold_no_more_copies_than_an_ack_can_spare) {
-  const Scenario scenario = parsed(cluster_with("{}"));
+  const Scenario scenario = parsed(cluster_with_outage("{}"));
   std::set<std::set<NodeId>> seen;
   for (uint64_t seed = 1; seed <= 50; ++seed) seen.insert(expendable_brokers(scenario, seed));
   EXPECT_EQ(seen, (std::set<std::set<NodeId>>{{NodeId{1}}, {NodeId{2}, NodeId{4}}, {NodeId{3}}}));
 }
 
 TEST(Outages, of_everything_end_and_what_was_flushed_is_there) {
-  Scenario scenario = parsed(cluster_with(
+  Scenario scenario = parsed(cluster_with_outage(
       R"({ "timeline": [ { "at": "10s", "kind": "power_loss", "rack": "all", "keep": 0 } ] })"));
   scenario.topics[0].config["flush.messages"] = "1";
   const RunResult result = run_scenario(scenario, {.seed = 3});
@@ -87,7 +87,7 @@ constexpr const char* kNewDisk =
                        { "at": "16s", "kind": "kill", "node": "b1", "restart_after": "4s" } ] })";
 
 TEST(Outages, a_new_disk_is_filled_from_the_other_replicas) {
-  const RunResult result = run_scenario(parsed(cluster_with(kNewDisk)), {.seed = 3});
+  const RunResult result = run_scenario(parsed(cluster_with_outage(kNewDisk)), {.seed = 3});
   EXPECT_EQ(result.report.verdict, check::Verdict::kHeld) << check::report_text(result.report);
   EXPECT_EQ(result.report.records_lost_permitted, 0u);
   EXPECT_GT(result.effects.at(0).bytes, 0u) << "the old disk contained data";
@@ -96,7 +96,7 @@ TEST(Outages, a_new_disk_is_filled_from_the_other_replicas) {
 // B55: the controller loses its earlier votes with the disk.
 TEST(Outages, a_controller_with_a_new_disk_that_votes_is_noticed) {
   const Scenario scenario =
-      parsed(cluster_with(kNewDisk, R"(, "rules_off": ["forgetful_observe"])"));
+      parsed(cluster_with_outage(kNewDisk, R"(, "rules_off": ["forgetful_observe"])"));
   uint64_t found = 0;
   for (uint64_t seed = 1; seed <= 20 && found == 0; ++seed) {
     const RunResult result = run_scenario(scenario, {.seed = seed});
@@ -107,8 +107,9 @@ TEST(Outages, a_controller_with_a_new_disk_that_votes_is_noticed) {
 
 TEST(Outages, that_cannot_be_are_refused) {
   const auto complaint = [](const std::string& fault) {
-    return parse_scenario(cluster_with(R"({ "timeline": [ { "at": "3s", )" + fault + " } ] }"),
-                          "test.json")
+    return parse_scenario(
+               cluster_with_outage(R"({ "timeline": [ { "at": "3s", )" + fault + " } ] }"),
+               "test.json")
         .to_string();
   };
   EXPECT_NE(complaint(R"("kind": "power_loss", "rack": "wets")").find("did you mean \"west\"?"),
