@@ -18,7 +18,8 @@ option(FAULTLINE_FUZZ "Define the libFuzzer targets (clang only)" OFF)
 option(FAULTLINE_LIBCXX "Use libc++ instead of libstdc++ (clang only)" OFF)
 option(FAULTLINE_PRECOMPILE "Read the library headers that most sources include once for all (clang only)" ON)
 option(FAULTLINE_WERROR "Treat warnings as errors, as CI does" OFF)
-set(FAULTLINE_JOIN 16 CACHE STRING "How many sources of a target are compiled as one; 1: each by itself")
+option(FAULTLINE_OPTIMIZE_ALL "Optimize rarely executed code, too, as wheels and images do" OFF)
+set(FAULTLINE_JOIN 200 CACHE STRING "The most sources of a target that are compiled as one; 1: each by itself")
 option(FAULTLINE_WASM "Build the module of the playground, and nothing else" OFF)
 set(FAULTLINE_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")
 set(FAULTLINE_COUNTS "" CACHE STRING "`take` counts what runs; a .profdata file of counts optimizes by them")
@@ -31,6 +32,7 @@ if(FAULTLINE_PROGRAMS)
 endif()
 include(compiler)
 include(faultline)
+include(tests)
 
 # Lower layers first (the layer table is tests/lint/layers.json).
 faultline_add_folders(

@@ -19,6 +19,27 @@ set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 ${debug_info}")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 set(CMAKE_CXX_FLAGS_QUICK "-O0")  # for `./dev demo`, which runs for a second and builds for minutes
 
+# Whether sources that are listed as UNOPTIMIZED get other flags than the rest.
+set(honours_unoptimized ON)
+if(FAULTLINE_OPTIMIZE_ALL OR FAULTLINE_COUNTS OR FAULTLINE_FUZZ OR FAULTLINE_WASM OR CMAKE_BUILD_TYPE MATCHES "Quick|Debug")
+  set(honours_unoptimized OFF)
+endif()
+
+# The largest units need 1.5 GB, so Ninja starts no more compilers than fit into the memory of the machine or the container.
+cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+if(EXISTS /sys/fs/cgroup/memory.max)
+  file(STRINGS /sys/fs/cgroup/memory.max bytes)
+  if(bytes LESS "${megabytes}000000")  # false for "max"
+    math(EXPR megabytes "${bytes} >> 20")
+  endif()
+endif()
+math(EXPR compilers_max "${megabytes} / 1700")
+if(compilers_max EQUAL 0)
+  set(compilers_max 1)
+endif()
+set(CMAKE_JOB_POOLS compilers=${compilers_max})
+set(CMAKE_JOB_POOL_COMPILE compilers)
+
 if(NOT DEFINED ccache)  # decided once: installing it later must not rebuild everything
   find_program(ccache ccache)
 endif()
@@ -127,21 +148,25 @@ endfunction()
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(FAULTLINE_PRECOMPILE OFF)
 endif()
-function(faultline_precompile target)
-  file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/precompiled.cc" CONTENT "")
-  add_library(${target} STATIC "${PROJECT_BINARY_DIR}/precompiled.cc")
-  target_link_libraries(${target} PRIVATE faultline_options)
-  target_precompile_headers(${target} PRIVATE
-    <algorithm> <array> <bit> <charconv> <coroutine> <cstdint> <cstring> <deque> <functional> <map> <memory>
-    <optional> <set> <span> <string> <string_view> <utility> <variant> <vector> <fmt/format.h> ${ARGN})
-  faultline_sum_of_precompiled(${target})
+file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/empty.cc" CONTENT "")
+# Defines `name`, and NAME_unoptimized for code at -O0.
+function(faultline_precompile name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "OPTIONS;HEADERS;LIBS")
+  foreach(target ${name} ${name}_unoptimized)
+    add_library(${target} STATIC EXCLUDE_FROM_ALL "${PROJECT_BINARY_DIR}/empty.cc")
+    target_link_libraries(${target} PRIVATE faultline_options ${arg_LIBS})
+    target_compile_options(${target} PRIVATE ${arg_OPTIONS})
+    target_precompile_headers(${target} PRIVATE
+      <algorithm> <array> <bit> <charconv> <coroutine> <cstdint> <cstring> <deque> <functional> <map> <memory>
+      <optional> <set> <span> <string> <string_view> <utility> <variant> <vector> <fmt/format.h> ${arg_HEADERS})
+    faultline_sum_of_precompiled(${target})
+  endforeach()
+  target_compile_options(${name}_unoptimized PRIVATE -O0)
 endfunction()
 if(FAULTLINE_PRECOMPILE)
-  faultline_precompile(faultline_precompiled)
-  target_compile_options(faultline_precompiled PRIVATE -fno-exceptions)
+  faultline_precompile(faultline_precompiled OPTIONS -fno-exceptions)
   if(NOT FAULTLINE_WASM)  # for the libraries marked CATCHES
     find_package(nlohmann_json REQUIRED)
-    faultline_precompile(faultline_precompiled_catching <nlohmann/json.hpp>)
-    target_link_libraries(faultline_precompiled_catching PRIVATE nlohmann_json::nlohmann_json)
+    faultline_precompile(faultline_precompiled_catching HEADERS <nlohmann/json.hpp> LIBS nlohmann_json::nlohmann_json)
   endif()
 endif()

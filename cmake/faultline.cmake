@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # The vocabulary of every CMakeLists.txt below the root:
 #   faultline_library(NAME [CATCHES] [POSIX] [COLD] [SRCS ..] [APART ..] [COLD_APART ..] [HDRS ..] [DEPS ..] [PUBLIC_LIBS ..]
-#                     [PRIVATE_LIBS ..] [NATIVE_SRCS ..] [NATIVE_DEPS ..] [UNOPTIMIZED ..] [PRECOMPILE HEADER])
+#                     [PRIVATE_LIBS ..] [UNOPTIMIZED ..] [NATIVE_SRCS ..] [NATIVE_UNOPTIMIZED ..] [NATIVE_DEPS ..] [PRECOMPILE HEADER])
 #   faultline_executable(NAME SRCS .. [HDRS ..] [DEPS ..] [PRIVATE_LIBS ..])
-#   faultline_test(NAME SRCS .. [APART ..] [DEPS ..] [LABELS unit|property|golden|sim ..] [PRIVATE_LIBS ..])
 #   faultline_bench(NAME SRCS .. [DEPS ..] [PRIVATE_LIBS ..])
 #   faultline_fuzzer(NAME SRCS .. [DEPS ..])
 # DEPS are targets of this project, *_LIBS are third-party. Paths are relative to the folder, headers
-# are included from the root ("broker/base/bytes.h"), binaries land in bin/ of the build folder.
+# are included from the root ("broker/base/bytes.h"), binaries land in bin/ of the build folder. tests.cmake has the
+# functions for tests.
 
 # Adds each folder that has a CMakeLists.txt. The next build notices new folders.
 function(faultline_add_folders)
@@ -20,7 +20,7 @@ function(faultline_add_folders)
 endfunction()
 
 # faultline_join(OUT SOURCE..) appends to OUT the files that compile these sources of the current
-# folder, FAULTLINE_JOIN at a time. Templates and inline functions are then compiled once for all of
+# folder, about 12,000 lines or FAULTLINE_JOIN files at a time. Templates and inline functions are then compiled once for all of
 # them, which halves the time of a full build. Therefore names in unnamed namespaces must be unique
 # within their target. The joined files include sources by their path from the root, for ccache.
 function(faultline_join out)
@@ -29,9 +29,21 @@ function(faultline_join out)
   list(FILTER ARGN EXCLUDE REGEX "^/")
   set(units ${${out}} ${made_by_build})
   cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY "${PROJECT_SOURCE_DIR}" OUTPUT_VARIABLE folder)
+  # The broker's sources share few templates. Larger units save only a tenth of their time, and slow down each edit and mutant.
+  if(folder MATCHES "^broker/" AND FAULTLINE_JOIN GREATER 16)
+    set(FAULTLINE_JOIN 16)
+  endif()
   while(ARGN)
-    list(SUBLIST ARGN 0 ${FAULTLINE_JOIN} joined)
-    list(REMOVE_ITEM ARGN ${joined})
+    set(joined "")
+    set(count 0)
+    set(bytes 0)
+    while(ARGN AND count LESS FAULTLINE_JOIN AND bytes LESS 550000)
+      list(POP_FRONT ARGN source)
+      list(APPEND joined "${source}")
+      list(LENGTH joined count)
+      file(SIZE "${CMAKE_CURRENT_SOURCE_DIR}/${source}" size)
+      math(EXPR bytes "${bytes} + ${size}")
+    endwhile()
     list(GET joined 0 first)
     if(joined STREQUAL first)
       list(APPEND units "${first}")
@@ -39,6 +51,7 @@ function(faultline_join out)
     endif()
     list(TRANSFORM joined REPLACE "(.+)" "#include \"${folder}/\\1\"\n")
     string(CONCAT text ${joined})
+    string(REPLACE "../" "" first "${first}")
     set(unit "${CMAKE_CURRENT_BINARY_DIR}/joined/${first}")
     file(CONFIGURE OUTPUT "${unit}" CONTENT "${text}" @ONLY)
     list(APPEND units "${unit}")
@@ -51,31 +64,36 @@ endfunction()
 # are compiled separately. WebAssembly leaves out what is NATIVE, and gives a library that uses POSIX the
 # substitutes in analysis/cli/wasi. It optimizes COLD libraries and COLD_APART sources for size: they take
 # little of a run's time, and much of the page. Native builds compile UNOPTIMIZED sources with -O0, in a third of
-# the time; that is for code whose work does not grow with the events of a run. They PRECOMPILE a header that most
-# sources of the library include.
+# the time; that is for code whose work does not grow with the events of a run, and FAULTLINE_OPTIMIZE_ALL overrides it.
+# They PRECOMPILE a header that most sources of the library include.
 function(faultline_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "PRECOMPILE" "SRCS;APART;COLD_APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS;UNOPTIMIZED")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "CATCHES;POSIX;COLD" "PRECOMPILE" "SRCS;APART;COLD_APART;HDRS;DEPS;PUBLIC_LIBS;PRIVATE_LIBS;NATIVE_SRCS;NATIVE_DEPS;NATIVE_UNOPTIMIZED;UNOPTIMIZED")
   faultline_no_leftovers(${name} ${arg_UNPARSED_ARGUMENTS})
   if(NOT FAULTLINE_WASM)
     list(APPEND arg_SRCS ${arg_NATIVE_SRCS})
+    list(APPEND arg_UNOPTIMIZED ${arg_NATIVE_UNOPTIMIZED})
     list(APPEND arg_DEPS ${arg_NATIVE_DEPS})
   elseif(arg_COLD_APART)
     set_source_files_properties(${arg_COLD_APART} PROPERTIES COMPILE_OPTIONS -Oz SKIP_PRECOMPILE_HEADERS ON)
   endif()
   list(APPEND arg_APART ${arg_COLD_APART})
-  if(arg_SRCS OR arg_APART OR arg_UNOPTIMIZED)
-    set(scope PUBLIC)
-    set(units ${arg_APART})
-    faultline_join(units ${arg_SRCS})
-    set(unoptimized "")
-    faultline_join(unoptimized ${arg_UNOPTIMIZED})
-    add_library(${name} STATIC ${units} ${unoptimized})
-    if(NOT unoptimized)
-      target_link_options(${name} INTERFACE  # see faultline_optimized_first()
-        "$<$<BOOL:$<TARGET_PROPERTY:OPTIMIZED_FIRST>>:-Wl,--whole-archive,$<TARGET_FILE:${name}>,--no-whole-archive>")
-    elseif(NOT FAULTLINE_WASM AND NOT CMAKE_BUILD_TYPE STREQUAL "Quick")
-      set_source_files_properties(${unoptimized} PROPERTIES COMPILE_OPTIONS -O0 SKIP_PRECOMPILE_HEADERS ON)
+  set(units ${arg_APART})
+  faultline_join(units ${arg_SRCS})
+  if(NOT honours_unoptimized)
+    faultline_join(units ${arg_UNOPTIMIZED})
+  elseif(arg_UNOPTIMIZED)
+    faultline_unoptimized_part(${name} ${arg_CATCHES} ${arg_UNOPTIMIZED})
+    target_link_libraries(${name}_unoptimized PRIVATE ${arg_PRIVATE_LIBS})
+    list(PREPEND arg_DEPS ${name}_unoptimized)
+    if(NOT units)
+      set(units "${PROJECT_BINARY_DIR}/empty.cc")  # only static libraries may depend on each other
     endif()
+  endif()
+  if(units)
+    set(scope PUBLIC)
+    add_library(${name} STATIC ${units})
+    target_link_options(${name} INTERFACE  # see faultline_optimized_first()
+      "$<$<BOOL:$<TARGET_PROPERTY:OPTIMIZED_FIRST>>:-Wl,--whole-archive,$<TARGET_FILE:${name}>,--no-whole-archive>")
     target_link_libraries(${name} PRIVATE ${arg_PRIVATE_LIBS})
     if(arg_POSIX AND FAULTLINE_WASM)
       faultline_substitute_posix(${name})
@@ -103,8 +121,45 @@ function(faultline_library name)
   target_link_libraries(${name} ${scope} ${arg_DEPS} ${arg_PUBLIC_LIBS} faultline_options)
 endfunction()
 
-# Lets the sources of `target` include the bytes of a file as `name`.
+# Compiles sources of `library` with -O0. They get an archive of their own, which faultline_optimized_first() can link later.
+function(faultline_unoptimized_part library catches)
+  set(name ${library}_unoptimized)
+  set(units "")
+  faultline_join(units ${ARGN})
+  add_library(${name} STATIC ${units})
+  target_link_libraries(${name} PRIVATE ${library})
+  target_compile_options(${name} PRIVATE -O0)
+  set(precompiled faultline_precompiled_catching)
+  if(NOT catches)
+    target_compile_options(${name} PRIVATE -fno-exceptions)
+    set(precompiled faultline_precompiled)
+  endif()
+  if(FAULTLINE_PRECOMPILE)
+    target_precompile_headers(${name} REUSE_FROM ${precompiled}_unoptimized)
+  endif()
+endfunction()
+
+# Lets `./dev build` accept the names of targets that `target` has absorbed. The names of programs become links in bin/.
+function(faultline_aliases target)
+  if(NOT TARGET ${target})
+    return()
+  endif()
+  get_target_property(type ${target} TYPE)
+  foreach(alias IN LISTS ARGN)
+    add_custom_target(${alias})
+    add_dependencies(${alias} ${target})
+    if(type STREQUAL "EXECUTABLE")
+      add_custom_command(TARGET ${target} POST_BUILD VERBATIM
+        COMMAND "${CMAKE_COMMAND}" -E create_symlink ${target} "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${alias}")
+    endif()
+  endforeach()
+endfunction()
+
+# Lets the sources of `target` include the bytes of a file as `name`. If it has UNOPTIMIZED sources, only those can.
 function(faultline_embed target file name)
+  if(TARGET ${target}_unoptimized)
+    set(target ${target}_unoptimized)
+  endif()
   set(bytes "${CMAKE_CURRENT_BINARY_DIR}/${name}")
   set(embed "${PROJECT_SOURCE_DIR}/cmake/embed.cmake")
   add_custom_command(
@@ -137,45 +192,6 @@ function(faultline_optimized_first program)
   endif()
 endfunction()
 
-# Defines a GoogleTest binary; each TEST() in it is a test of ctest. RapidCheck is available, too.
-function(faultline_test name)
-  if(NOT FAULTLINE_TESTS)
-    return()
-  endif()
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SRCS;APART;DEPS;LABELS;PRIVATE_LIBS")
-  faultline_no_leftovers(${name} ${arg_UNPARSED_ARGUMENTS})
-  set(units ${arg_APART})
-  faultline_join(units ${arg_SRCS})
-  faultline_executable(${name} SRCS ${units} DEPS ${arg_DEPS}
-    PRIVATE_LIBS ${arg_PRIVATE_LIBS} faultline_test_main)
-  if(NOT arg_LABELS)
-    set(arg_LABELS unit)
-  endif()
-  # Most tests spend their time in the libraries, so optimizing their own code costs more than it saves.
-  # Programs that consist of properties also run their generators and models many times.
-  if(arg_LABELS MATCHES "property" AND NOT arg_LABELS MATCHES "unit")
-    target_precompile_headers(${name} REUSE_FROM faultline_test_pch)
-  else()
-    target_precompile_headers(${name} REUSE_FROM faultline_quick_test_pch)
-    target_compile_options(${name} PRIVATE -O0)
-    faultline_optimized_first(${name})
-  endif()
-  # Two of what `./dev test` has: these tests compute all the time, while those of clients mostly wait.
-  list(JOIN arg_LABELS "+" label)  # `ctest -L` takes a regular expression, so "unit+sim" matches either name
-  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 NO_PRETTY_VALUES
-    PROPERTIES LABELS "${label}" TIMEOUT 1200 PROCESSORS 2)
-  # With this list, cmake/choose finds the cases of programs that have not been built.
-  cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY "${PROJECT_SOURCE_DIR}" OUTPUT_VARIABLE folder)
-  string(JOIN " " line ${name} ${folder} ${label} ${arg_SRCS} ${arg_APART})
-  file(APPEND "${PROJECT_BINARY_DIR}/test_programs.txt" "${line}\n")
-endfunction()
-
-# Registers a test that is always skipped, in place of tests that this build cannot contain.
-function(faultline_skipped_test name reason)
-  add_test(NAME ${name} COMMAND "${CMAKE_COMMAND}" -E echo "skipped: ${reason}")
-  set_tests_properties(${name} PROPERTIES SKIP_REGULAR_EXPRESSION skipped)
-endfunction()
-
 # Defines a benchmark, which only the target `benches` builds.
 function(faultline_bench name)
   if(NOT FAULTLINE_BENCH)
@@ -186,6 +202,7 @@ function(faultline_bench name)
   find_package(benchmark REQUIRED)
   faultline_executable(${name} SRCS ${arg_SRCS} DEPS ${arg_DEPS}
     PRIVATE_LIBS ${arg_PRIVATE_LIBS} benchmark::benchmark)
+  faultline_optimized_first(${name})
   faultline_gather(benches ${name})
 endfunction()
 

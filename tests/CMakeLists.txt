@@ -23,6 +23,7 @@ if(FAULTLINE_TESTS)
     endif()
   endforeach()
 
+  find_package(Python3 REQUIRED COMPONENTS Interpreter)
   find_package(GTest REQUIRED)
   find_package(rapidcheck REQUIRED)
   include(GoogleTest)
@@ -49,6 +50,12 @@ if(FAULTLINE_TESTS)
   endif()
 endif()
 
+# Arguments that many scripts take.
+set(faultline $<TARGET_FILE:faultline>)
+set(broker $<TARGET_FILE:faultline-broker>)
+set(clients "${PROJECT_SOURCE_DIR}/build/clients")
+set(pytest "${CMAKE_CURRENT_SOURCE_DIR}/python/run.py" "${PROJECT_SOURCE_DIR}/build/python" ${faultline})
+
 faultline_add_folders(
   broker/base broker/env broker/history broker/wire broker/log broker/producer broker/quorum broker/replication
   broker/access broker/sasl broker/tls broker/metadata broker/controller broker/groups broker/share broker/transactions
@@ -56,3 +63,4 @@ faultline_add_folders(
   sim/kernel sim/net sim/disk sim/node sim/trace sim/world sim/guest
   model scenarios analysis
   claims clients compared applications pipelines python notebooks deploy kafka browser conformance determinism golden released bench fuzz lint mutants)
+faultline_long_tests("${CMAKE_CURRENT_SOURCE_DIR}/long.txt")

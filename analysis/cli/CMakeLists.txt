@@ -2,37 +2,37 @@
 # faultline_cli is the whole program except main(), so that tests can call it.
 find_package(CLI11 REQUIRED)
 # What `faultline demo` needs. It is also a program of its own, because the first build makes nothing else.
+# demo_arguments.cc is optimized so that the program has an optimized copy of CLI11, which runs at each start.
 faultline_library(
   faultline_story CATCHES POSIX
-  SRCS console.cc demo.cc demo_arguments.cc faults_text.cc file_bytes.cc interrupt.cc passwords.cc story.cc verdict_text.cc waiting_line.cc written_content.cc queue_text.cc
+  SRCS console.cc demo_arguments.cc file_bytes.cc interrupt.cc passwords.cc waiting_line.cc
+  UNOPTIMIZED demo.cc faults_text.cc queue_text.cc story.cc verdict_text.cc written_content.cc
   HDRS applications.h console.h demo.h exit.h faults_text.h file_bytes.h interrupt.h passwords.h queue_text.h story.h verdict_text.h waiting_line.h written_content.h
   DEPS faultline_base faultline_check faultline_outcome faultline_report faultline_scenario_schema faultline_scenarios faultline_shell_text faultline_whole_file faultline_why
   PRIVATE_LIBS CLI11::CLI11)
 faultline_executable(faultline-demo SRCS demo_main.cc DEPS faultline_story faultline_heap PRIVATE_LIBS CLI11::CLI11)
 faultline_library(
-  faultline_reproduce CATCHES POSIX
-  UNOPTIMIZED incident_files.cc reproduce.cc reproduce_arguments.cc reproduce_text.cc
-  HDRS incident_files.h reproduce_options.h reproduce_text.h
-  DEPS faultline_base faultline_incident faultline_incident_facts faultline_shrink faultline_story faultline_symptom faultline_why
-  PRIVATE_LIBS CLI11::CLI11)
-faultline_library(
   faultline_cli CATCHES POSIX
-  SRCS event_columns.cc events.cc files.cc files_read.cc omissions.cc printed_lines.cc requests.cc source.cc stream.cc stream_lines.cc ticket.cc
-  UNOPTIMIZED commands.cc help_arguments.cc help_pages.cc page_arguments.cc layout_arguments.cc model_arguments.cc
-       applications.cc branch.cc compare.cc figures_text.cc campaign_text.cc check.cc each_place.cc finding_files.cc endless_check.cc long_run.cc
-       init.cc layout.cc layout_input.cc layout_page.cc layout_plan.cc layout_terms.cc lint.cc merge.cc metrics.cc model.cc model_schedule.cc museum.cc
-       playground.cc regression.cc repair_trials.cc report.cc run.cc shrink.cc stored_results.cc symptom_option.cc why.cc
-  APART review.cc service_options.cc templates.cc
-  HDRS review_options.h service_options.h templates.h branch_options.h calibrate_options.h campaign_options.h campaign_text.h certificates_options.h each_place.h finding_files.h endless_check.h long_run.h event_columns.h
+  SRCS event_columns.cc events.cc files.cc files_read.cc printed_lines.cc requests.cc stream.cc stream_lines.cc
+  UNOPTIMIZED applications.cc branch.cc campaign_text.cc check.cc commands.cc compare.cc each_place.cc endless_check.cc figures_text.cc
+       finding_files.cc help_arguments.cc help_pages.cc incident_files.cc init.cc layout.cc layout_arguments.cc layout_input.cc
+       layout_page.cc layout_plan.cc layout_terms.cc lint.cc long_run.cc merge.cc metrics.cc model.cc model_arguments.cc model_schedule.cc
+       museum.cc omissions.cc page_arguments.cc playground.cc regression.cc repair_trials.cc report.cc reproduce.cc reproduce_arguments.cc
+       reproduce_text.cc review.cc run.cc service_options.cc shrink.cc source.cc stored_results.cc symptom_option.cc templates.cc ticket.cc
+       why.cc
+  HDRS incident_files.h reproduce_options.h reproduce_text.h
+       review_options.h service_options.h templates.h branch_options.h calibrate_options.h campaign_options.h campaign_text.h certificates_options.h each_place.h finding_files.h endless_check.h long_run.h event_columns.h
        earlier_build.h figures_text.h files.h files_read.h help_arguments.h help_pages.h page_arguments.h import_options.h layout_input.h layout_options.h metrics_options.h model_arguments.h museum_options.h needs_native.h omissions.h playground_options.h printed_lines.h processors.h reading_verbs.h
        regression.h repair_trials.h report_file.h requests.h run_on_nodes.h source.h stored_results.h stream_lines.h stream_options.h symptom_option.h ticket.h verbs.h
   DEPS faultline_base faultline_scenario_schema faultline_scenarios faultline_streams faultline_check faultline_trace
-       faultline_columns faultline_culprit faultline_layout faultline_layout_sources faultline_log faultline_monitoring faultline_museum faultline_planner_page faultline_playground faultline_report faultline_reproduce faultline_search
+       faultline_columns faultline_culprit faultline_layout faultline_layout_sources faultline_log faultline_monitoring faultline_museum faultline_planner_page faultline_playground faultline_report faultline_incident faultline_incident_facts faultline_search
        faultline_shrink faultline_deployments faultline_deployment_machine faultline_review
-       faultline_model_runs faultline_outcome faultline_specs faultline_story faultline_symptom faultline_symptom_findings faultline_trials faultline_why
+       faultline_model_runs faultline_outcome faultline_specs faultline_story faultline_symptom faultline_trials faultline_why
        faultline_changed_steps $<TARGET_NAME_IF_EXISTS:faultline_applications> $<TARGET_NAME_IF_EXISTS:faultline_guest_software>
   PRIVATE_LIBS CLI11::CLI11
-  NATIVE_SRCS calibrate.cc certificates.cc earlier_build.cc import.cc layout_play.cc run_on_nodes.cc stream_port.cc
+  NATIVE_SRCS stream_port.cc
+  NATIVE_UNOPTIMIZED calibrate.cc certificates.cc earlier_build.cc import.cc layout_play.cc run_on_nodes.cc
   NATIVE_DEPS faultline_broker_process faultline_calibrate faultline_layout_play faultline_real faultline_runtime faultline_tls)
 faultline_executable(faultline SRCS main.cc DEPS faultline_cli faultline_heap)
 faultline_optimized_first(faultline)
+faultline_aliases(faultline_cli faultline_reproduce)

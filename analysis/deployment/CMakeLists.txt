@@ -2,6 +2,6 @@
 faultline_add_folders(read machine)
 faultline_library(
   faultline_deployment
-  SRCS identity.cc scenario.cc
+  UNOPTIMIZED identity.cc scenario.cc
   HDRS deployment.h identity.h scenario.h
   DEPS faultline_config_defs faultline_scenario_schema)

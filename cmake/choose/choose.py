@@ -2,6 +2,7 @@
 """Chooses what `./dev test` builds and runs.
 
     choose.py targets CTEST_ARGUMENT...      prints the targets that the selected tests need
+    choose.py tools CTEST_ARGUMENT...        prints the tools that they need or use
     choose.py quick SLOW_LABELS <CHANGED     prints the targets for these files, and writes the plan to build/dev/plan
     choose.py repetitions OTHER_LABELS       does the same for the tests that have further seeds or inputs
     choose.py numbers                        prints the planned tests for `ctest -I`; their targets must have been built
@@ -83,7 +84,7 @@ def plan_quick(changed: list[str], slow_labels: str) -> set[str]:
         + paragraph(f"related tests that need {sum(test.seconds for test in late):,.0f} s more (./dev test -R NAME)", names_of(late))
         + paragraph("tests that other commands run (tests/README.md)", names_of(needs.keys() - possible.keys()))
         + paragraph("changed files for which it knows no test", (file for file in changed if not by_file[file] and not file.endswith(".md")))
-        + f"  {len(tests) - len(needs):,} tests of other parts of the project (./dev test)\n", encoding="utf-8")
+        + f"  {len(tests) - len(needs):,} tests of other parts of the project (./dev test --all)\n", encoding="utf-8")
     return write_plan(chosen)
 
 
@@ -107,6 +108,8 @@ if __name__ == "__main__":
                 print(*sorted(targets_for(words)))
             except re.error as error:
                 sys.exit(f"dev: {error.pattern!r} is not a regular expression: {error}")
+        case ["tools", *words]:
+            print(*sorted({tool for entry in inventory.listed(*words) for tool in inventory.tools_of(entry)}))
         case ["quick", slow]:
             print(*sorted(plan_quick(sys.stdin.read().splitlines(), slow)))
         case ["repetitions", other]:

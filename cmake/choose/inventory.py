@@ -10,6 +10,7 @@ import subprocess
 from typing import Any
 
 import durations
+import long_tests
 from choice import Test
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -24,9 +25,16 @@ Entry = dict[str, Any]  # a test in the JSON of ctest
 
 
 def listed(*arguments: str) -> list[Entry]:
-    """Returns the tests that ctest selects with these arguments. A program that is not built appears as NAME_NOT_BUILT."""
-    text = subprocess.check_output(["ctest", "--show-only=json-v1", *arguments], cwd=BUILD, text=True)
+    """Returns the tests that ctest selects with these arguments, or all. A program that is not built appears as NAME_NOT_BUILT."""
+    selection = [word for word in arguments if word not in ("-V", "-VV", "--verbose", "--extra-verbose", "--debug", "-Q", "--quiet")]
+    text = subprocess.check_output(["ctest", "--show-only=json-v1", *(selection or ["-R", "."])], cwd=BUILD, text=True)
     return list(json.loads(text)["tests"])
+
+
+def tools_of(entry: Entry) -> list[str]:
+    """Returns the NEEDS and USES of faultline_script_test()."""
+    command = entry.get("command", [""])
+    return command[1].replace("?", "").split() if command[0].endswith("/needs.sh") else []
 
 
 def case_of(name: str) -> str:
@@ -47,13 +55,16 @@ def targets_of(entry: Entry) -> frozenset[str]:
 def compiled_tests() -> list[Test]:
     """Reads the cases of GoogleTest from their sources. Those with parameters get the label `instances`."""
     tests = []
+    long = set(map(case_of, long_tests.names()))
     for line in (BUILD / "test_programs.txt").read_text(encoding="utf-8").splitlines():
         target, folder, labels, *sources = line.split()
         for source in (os.path.normpath(f"{folder}/{name}") for name in sources):
             for macro, suite, case in CASE.findall((ROOT / source).read_text(encoding="utf-8")):
                 has_instances = macro in ("TEST_P", "TYPED_TEST")
                 seconds = (SECONDS_OF_SIMULATION if "sim" in labels else SECONDS_OF_UNIT) * (40 if has_instances else 1)
-                tests.append(Test(f"{suite}.{case}", folder, (source,), frozenset({target}), labels + "+instances" * has_instances, seconds))
+                name = f"{suite}.{case}"
+                more_labels = "+instances" * has_instances + "+long" * (name in long)
+                tests.append(Test(name, folder, (source,), frozenset({target}), labels + more_labels, seconds))
     return tests
 
 
@@ -61,7 +72,7 @@ def script_test(entry: Entry) -> Test:
     properties = {each["name"]: each["value"] for each in entry["properties"]}
     directory = pathlib.Path(properties["WORKING_DIRECTORY"])
     folder = directory.relative_to(BUILD if directory.is_relative_to(BUILD) else ROOT)
-    named = [ROOT / folder / (word + suffix) for word in entry["command"] for suffix in ("", ".py")]
+    named = [ROOT / folder / (word + suffix) for word in entry["command"][2 if tools_of(entry) else 0:] for suffix in ("", ".py")]
     named = [path for path in named if path.is_relative_to(ROOT) and not path.is_relative_to(BUILD.parent)]
     files = [file for path in named for file in (sorted(path.glob("*_test.py")) if path.is_dir() else [path]) if file.is_file()]
     return Test(entry["name"], str(folder), tuple(str(file.relative_to(ROOT)) for file in files), targets_of(entry),

@@ -73,13 +73,15 @@ options_of() {
 
 # check_arguments ARGUMENT...: rejects what $command does not take, before anything is installed or built.
 check_arguments() {
-  local word previous='' words options=''
+  local word previous='' words options='' end=''
+  [[ $command != test ]] || end=$'\n'
+  [[ ${FAULTLINE_PACKAGES:-} =~ ^(apt|conda-forge|none)?$ ]] || die "FAULTLINE_PACKAGES=$FAULTLINE_PACKAGES: expected apt, conda-forge or none"
   words=$(words_of "$command")
   [[ $command =~ ^(build|campaign|fuzz|lessons|playground)$ ]] || [[ " $* " != *" --"* ]] || options=$(options_of "$command")
   for word in "$@"; do
     if [[ $word == -* ]]; then
-      # Programs in Python accept the beginning of an option, too.
-      [[ -z $options || $'\n'$options == *$'\n'"${word%%=*}"* || $word != --* ]] ||
+      # Programs in Python accept the beginning of an option, too, but ctest does not.
+      [[ -z $options || $'\n'$options$'\n' == *$'\n'"${word%%=*}$end"* || $word != --* ]] ||
         reject "$command: unknown option" "$word" $options
     elif [[ $previous == --seed ]]; then
       [[ $word =~ ^[0-9]+$ ]] || die "$command --seed $word: expected a number"
@@ -90,6 +92,18 @@ check_arguments() {
     fi
     previous=$word
     [[ $command != lessons ]] || words='*'  # the first word decides what follows
+  done
+}
+
+# check_test_arguments ARGUMENT...: ctest ignores what it does not understand, and would then run other tests than the user asked for.
+check_test_arguments() {
+  local word previous='' flags='^(-N|-V|-VV|--all|--verbose|--output-on-failure|[^-].*)?$'
+  for word in "$@" --end; do
+    [[ ! $previous =~ ^(-[RELIj]|-LE|--parallel|--(tests|exclude|label)-regex|--label-exclude)$ || $word != -* ]] || die "test $previous: expected a value"
+    [[ $word == -* || ! $previous =~ $flags ]] || die "test $word: to select tests by their name, write -R $word"
+    [[ ! $word =~ ^-[REL]. || $word == -LE ]] || die "test $word: expected a space after the option"
+    [[ $word != --rerun-failed || -e build/dev/Testing/Temporary/LastTestsFailed.log ]] || die "test $word: no test has failed"
+    previous=$word
   done
 }
 

@@ -7,6 +7,7 @@ configure() {
   local folder=build/$1 fresh=() settings=("-DFAULTLINE_WERROR=${FAULTLINE_WERROR:-OFF}" "${toolchain[@]}")
   [[ $(cat "$folder/settings" 2>/dev/null) == "${settings[*]}" ]] || fresh=(--fresh)
   [[ ${#fresh[@]} -eq 0 && $folder/build.ninja -nt CMakePresets.json ]] && return
+  command -v cmake >/dev/null || die "cmake is not installed (docs/building.md)"
   say "configuring $folder"
   rm -f "$folder/settings"
   cmake --preset "$1" "${fresh[@]}" "${settings[@]}" --log-level=WARNING >/dev/null || return
@@ -33,7 +34,7 @@ compile() {
     cmake --build --preset "$1" --parallel "$(nproc)" "${@:2}"
   fi
   mkdir -p build/dev/bin
-  ln -sfn dev/bin build/bin
+  ln -sfnT dev/bin build/bin 2>/dev/null || say "build/bin belongs to your \`cmake -B build\`; the programs of ./dev are in build/dev/bin"
 }
 
 # needs TARGET...: installs the packages and builds these targets, or all.
@@ -46,13 +47,14 @@ needs() {
 check() {
   local status=0 results=$PWD/build/$1/results.xml previous='' word
   rm -f "$results"
-  FAULTLINE_ASSERT_SUMS=1 PATH=$PATH:$PWD/build/tools:$PWD/build/renderers/bin ctest --preset "$1" --output-junit "$results" --test-output-size-passed 1000000 "${@:2}" || status=$?
+  ctest --preset "$1" --output-junit "$results" --test-output-size-passed 1000000 "${@:2}" || status=$?
   for word in "$@"; do  # the caller may name another file
     [[ $previous != --output-junit ]] || results=$(cd "build/$1" && readlink -f "$word")
     previous=$word
   done
-  [[ ! -e $results || $1 != dev ]] || python3 -B cmake/choose/durations.py "$results"
-  [[ ! -e $results ]] || python3 -B tests/support/skipped.py "$results" "${FAULTLINE_ALLOWED_SKIPS:-}" || status=$?
+  grep -qs '<testcase' "$results" || return "$status"
+  [[ $1 != dev ]] || python3 -B cmake/choose/durations.py "$results"
+  python3 -B tests/support/skipped.py "$results" "${FAULTLINE_ALLOWED_SKIPS:-}" || status=$?
   return "$status"
 }
 
@@ -114,8 +116,39 @@ in_python() {
 # Exit code 77 means that the command has said why it cannot run here.
 may_skip() { "$@" || { local status=$?; [[ $status -eq 77 ]] || return "$status"; }; }
 
+# demo_of_wheel ARGUMENT...: installs the portable wheel into build/portable, and runs its demo.
+demo_of_wheel() {
+  local wheel python folder=build/portable scripts=bin
+  wheel=$(echo docs/faultline_sim-*-py3-none-any.whl)
+  say "Faultline cannot be compiled here, so this is the demo of the portable wheel: the last release, not the sources of this checkout"
+  [[ -e $wheel ]] || die "$wheel is missing"
+  if [[ $(cat $folder/installed 2>/dev/null) != "$PWD/$wheel" ]]; then  # an environment cannot be moved
+    for python in python3 python python3.{15..11} ''; do
+      [[ -n $python ]] || die "the wheel needs Python 3.11 or later; docs/index.html needs only a browser"
+      "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && break
+    done
+    say "installing $wheel into $folder (log: $folder.log)"
+    mkdir -p build
+    # Debian's Python creates an environment with pip only if python3-venv is installed.
+    if "$python" -m venv --clear $folder; then
+      [[ -d $folder/bin ]] || scripts=Scripts
+      $folder/$scripts/python -m pip install "$wheel"
+    else
+      "$python" -m venv --clear --without-pip $folder && "$python" -m pip --python $folder install "$wheel"
+    fi >$folder.log 2>&1 || { tail -n 15 $folder.log >&2; die "could not install the wheel; docs/index.html needs only a browser"; }
+    echo "$PWD/$wheel" >$folder/installed
+  fi
+  [[ -d $folder/bin ]] || scripts=Scripts
+  $folder/$scripts/faultline demo --page build/demo.html "$@"
+  say "that was the portable wheel; to get the command faultline: source $folder/$scripts/activate"
+}
+
 # Builds half of the project, without optimization. The programs that its output names build themselves at their first call.
 run_demo() {
+  if [[ $(uname -s) != Linux ]] || ! (install && configure demo); then
+    demo_of_wheel "$@"
+    return
+  fi
   install
   compile demo --target faultline-demo
   local program

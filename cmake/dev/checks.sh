@@ -2,20 +2,26 @@
 # shellcheck shell=bash disable=SC2086,SC2154  # lists of words, and the variables of ./dev
 # Runs tests, linters and benchmarks.
 
-# Other commands run the tests with these labels.
-other_labels='other-registries|lessons|headers|browser'
-slow_labels="$other_labels|repetitions"
+# Prints a pattern for the labels of the tests that other commands run.
+other_labels() { sed -n 's/^set(labels_of_other_commands "\(.*\)")$/\1/p' cmake/tests.cmake; }
 
-install_for_tests() {
-  install
-  install_if_possible kcat redis-tools curl sqlite3
-  # Debian's redis-server is this link, and a service.
-  mkdir -p build/tools && ln -sfn /usr/bin/redis-check-rdb build/tools/redis-server
-  unpack_program prometheus /usr/bin/promtool
-  install_renderers
-  install_postgresql
-  install_clients
-  environment_of tests/python/requirements.txt python
+# install_tools CTEST_ARGUMENT...: installs the tools that the selected tests need or use.
+install_tools() {
+  local tool tools
+  tools=$(python3 -B cmake/choose/choose.py tools "$@")
+  for tool in $tools; do
+    case $tool in
+      python) environment_of tests/python/requirements.txt python ;;
+      clients/*) environment_of "tests/clients/requirements-${tool#*/}.txt" "$tool" ;;
+      curl | kcat | sqlite3) install_if_possible "$tool" ;;
+      postgresql | renderers) "install_$tool" ;;
+      promtool) unpack_program prometheus /usr/bin/promtool ;;
+      redis-server)  # Debian's package of this name is this link, and a service
+        install_if_possible redis-tools
+        mkdir -p build/tools && ln -sfn /usr/bin/redis-check-rdb build/tools/redis-server ;;
+      *) die "a test needs $tool, but install_tools() in cmake/dev/checks.sh does not know it" ;;
+    esac
+  done
 }
 
 # choose ARGUMENT...: runs cmake/choose/choose.py, after the lists of tests have been brought up to date.
@@ -33,17 +39,18 @@ quick_check() {
   else
     base=$(git merge-base HEAD main 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null || git rev-parse HEAD)
   fi
-  install_for_tests
+  install
   install_if_possible clang-tidy-19
   mkdir -p $plan
   { git diff -z --name-only --no-renames "$base"; git ls-files -z --others --exclude-standard; } | tr '\0' '\n' >$plan/changed
   say "files that differ from ${base:0:8}: $(wc -l <$plan/changed)"
-  targets=$(choose quick "$slow_labels" <$plan/changed)
+  targets=$(choose quick "$(other_labels)" <$plan/changed)
   # After a small edit, the compiler needs only one core.
   tidy_files $plan/changed --since "$base" --minutes 0.5 >$plan/tidy.log 2>&1 &
   tidy=$!
   compile dev --target $targets
   numbers=$(choose numbers)
+  install_tools -I "$numbers"
   FAULTLINE_LINT_FILES=$PWD/$plan/changed check dev --parallel $((2 * $(nproc))) --progress --no-label-summary -I "$numbers" ||
     failed+=("the tests $(sed -nE 's/.*<testcase name="([^"]*)".*status="fail".*/\1/p' build/dev/results.xml | sed -n 1,5p | paste -sd ' ')")
   wait $tidy || failed+=("the linters or type checkers")
@@ -60,23 +67,40 @@ run_test() {
     quick_check "${BASH_REMATCH[2]}"
     return
   fi
-  install_for_tests
+  check_test_arguments "$@"
+  install
+  local word targets arguments=() long='|^long$'
+  local excluded previous=''
+  excluded=$(other_labels)
+  for word in "$@"; do
+    [[ ! $word =~ ^(--all$|-R|-L$|-I|--tests-|--label-regex|--rerun-failed) ]] || long=''
+    if [[ $previous =~ ^(-LE|--label-exclude)$ ]]; then
+      excluded+="|$word"  # with two such options, ctest would exclude only the tests that match both
+    elif [[ ! $word =~ ^(--all|-LE|--label-exclude)$ ]]; then
+      arguments+=("$word")
+    fi
+    previous=$word
+  done
   # ctest has a failing placeholder for each test program that is not built.
-  local targets selection=(--label-exclude "$slow_labels" -E '_NOT_BUILT$' "$@")
+  local selection=(--label-exclude "$excluded$long" -E '_NOT_BUILT$' "${arguments[@]}")
   targets=$(choose targets "${selection[@]}")
   [[ -z $targets ]] || compile dev --target $targets
+  [[ " $* " =~ \ (-N|--show-only) ]] || install_tools "${selection[@]}"
   # Tests that compute all the time count twice, see faultline_test().
   check dev --parallel $((2 * $(nproc))) "${selection[@]}"
-  [[ $# -gt 0 ]] || echo "Left to other commands, because they are slow: clients from npm, Go and Maven (./dev clients), notebooks
-  (./dev lessons check), pages (./dev browser), each header by itself (./dev lint), and further seeds (./dev repetitions)."
+  [[ $# -eq 0 || $* == --all ]] || return 0
+  python3 -B cmake/choose/long_tests.py build/dev/results.xml
+  echo "Other commands test clients from npm, Go and Maven (./dev clients), notebooks (./dev lessons check), pages (./dev browser),
+  each header by itself (./dev lint), and further seeds (./dev repetitions)."
 }
 
 run_repetitions() {
   local targets numbers
-  install_for_tests
-  targets=$(choose repetitions "$other_labels")
+  install
+  targets=$(choose repetitions "$(other_labels | sed 's/|repetitions//')")
   compile dev --target $targets
   numbers=$(choose numbers)
+  install_tools -I "$numbers"
   FAULTLINE_REPETITIONS=all check dev --parallel $((2 * $(nproc))) -I "$numbers"
 }
 
@@ -202,7 +226,7 @@ run_sanitize() {
   fi
   install valgrind
   compile asan
-  check asan --parallel "$(nproc)" "$@"
+  check asan -R . --parallel "$(nproc)" "$@"
   say "valgrind: first-light"
   compile dev --target faultline
   valgrind --quiet --error-exitcode=1 build/bin/faultline run scenarios/first-light.json --seed 1
@@ -269,7 +293,6 @@ install_postgresql() {
   # Debian's package would start a service, so a machine without PostgreSQL gets that of conda-forge.
   if ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null && command -v micromamba >/dev/null; then
     [[ -d build/postgresql ]] || micromamba create -q -y -p "$PWD/build/postgresql" -c conda-forge postgresql
-    PATH=$PATH:$PWD/build/postgresql/bin
   fi
 }
 

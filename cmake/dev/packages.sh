@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2034,SC2046,SC2154  # lists of words, and the variables of ./dev
-# Installs the compiler and the libraries for ./dev, from Debian 12 or from conda-forge (docs/building.md).
+# Installs the compiler and the libraries for ./dev, with apt or from conda-forge (docs/building.md).
 
 build_packages=(clang-19 lld-19 cmake ninja-build libfmt-dev liblz4-dev libzstd-dev libsnappy-dev
   libssl-dev zlib1g-dev libre2-dev libyaml-dev libxxhash-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
@@ -24,11 +24,24 @@ may_become_root() {
   [[ $(id -u) -eq 0 ]] || { command -v sudo >/dev/null && { [[ " $(id -Gn) " == *" sudo "* ]] || sudo -nv 2>/dev/null; }; }
 }
 
-# Prints apt, conda-forge or none. The choice depends on the machine and the user, never on what build/ contains.
+# Returns 0 if apt can install all that a build needs. Its lists may be empty or old, so they are updated once before it gives up.
+apt_offers_build_packages() {
+  local dry_run=(apt-get --simulate --no-install-recommends satisfy "${build_packages[@]}" 'cmake (>= 3.25)') root=()
+  command -v apt-get >/dev/null || return 1
+  "${dry_run[@]}" >/dev/null 2>&1 && return
+  [[ ! -e build/apt-updated ]] || return 1
+  [[ $(id -u) -eq 0 ]] || root=(sudo)
+  mkdir -p build
+  say "updating apt's lists of packages (log: build/install.log)"
+  "${root[@]}" apt-get -q -o APT::Update::Error-Mode=any update >build/install.log 2>&1 && : >build/apt-updated
+  "${dry_run[@]}" >/dev/null 2>&1
+}
+
+# Prints apt, conda-forge or none. The choice depends on the machine and the user, never on what has been built.
 package_source() {
   if [[ -n ${FAULTLINE_PACKAGES:-} ]]; then
     echo "$FAULTLINE_PACKAGES"
-  elif [[ -z $(not_installed "${build_packages[@]}") ]] || { grep -qsx VERSION_CODENAME=bookworm /etc/os-release && may_become_root; }; then
+  elif [[ -z $(not_installed "${build_packages[@]}") ]] || { may_become_root && apt_offers_build_packages; }; then
     echo apt
   else
     echo conda-forge
@@ -60,7 +73,7 @@ conda_install() {
   local prefix=$PWD/build/conda list=cmake/conda-forge.txt conda
   if [[ $(cat "$prefix/installed" 2>/dev/null) != "$prefix $(cat $list)" ]]; then  # an environment cannot be moved
     conda=$(command -v micromamba "${MAMBA_EXE:-mamba}" "${CONDA_EXE:-conda}" | sed -n 1p) ||
-      die "without Debian 12 and root, the compiler and the libraries come from conda-forge, but neither micromamba nor conda is installed
+      die "apt cannot install the compiler and the libraries here, and for conda-forge, neither micromamba nor conda is installed
   to install micromamba in your home folder: \"\$SHELL\" <(curl -L https://micro.mamba.pm/install.sh)
   to use the packages of this system instead, set FAULTLINE_PACKAGES to apt or none (docs/building.md)"
     say "installing $list from conda-forge into build/conda (log: build/install.log)"
@@ -82,7 +95,6 @@ install() {
     apt) apt_install "${build_packages[@]}" "$@"; return ;;
     conda-forge) conda_install ;;
     none) toolchain=(${CXX:+"-DCMAKE_CXX_COMPILER=$CXX"}) ;;
-    *) die "FAULTLINE_PACKAGES=$FAULTLINE_PACKAGES: expected apt, conda-forge or none" ;;
   esac
   [[ $# -eq 0 ]] || say "this command also needs the equivalents of these Debian packages, which you must install yourself: $*"
 }

@@ -18,13 +18,16 @@ run_viewer() {
   say "the pages in analysis/web/*/dist have been rebuilt; the next build of faultline will contain them"
 }
 
-run_wheel() {
+# pack_wheels PRESET FOLDER: packs the programs of the preset as the native wheel, and writes it and the portable one to the folder.
+pack_wheels() {
   install "${wasm_packages[@]}"
   environment_of tests/python/requirements.txt python
-  compile dev --target faultline faultline-broker
-  compile_module_if_possible
-  build/python/bin/python analysis/python/pack.py build/bin "${1:-build/wheels}"
+  compile "$1" --target faultline faultline-broker
+  programs=build/$1/bin compile_module_if_possible
+  build/python/bin/python analysis/python/pack.py "build/$1/bin" "$2"
 }
+
+run_wheel() { pack_wheels optimized build/wheels; }
 
 # One jar for all processors whose broker has been built: `./dev arm` builds that for ARM.
 run_jar() {
@@ -98,7 +101,7 @@ pack_release() {
   install_commands node=nodejs
   fetch_codecs
   rm -rf $folder
-  run_wheel $folder
+  pack_wheels dev $folder  # its native wheel is never published: run_assets replaces it
   # The page becomes 11% smaller with wasm-opt, and 4% smaller with zopfli than with gzip. Together they take two minutes.
   # The lowest kilobyte of memory is the far end of the stack, so it is unused.
   wasm-opt --mvp-features --enable-sign-ext --low-memory-unused -Os -Oz build/wasm/bin/playground.wasm -o build/wasm/bin/small.wasm

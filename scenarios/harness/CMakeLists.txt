@@ -13,18 +13,16 @@ endif()
 # programs/ run on the nodes, plan/ chooses the faults and settings of a seed, judge/ computes the verdict, and run/ connects them.
 faultline_library(
   faultline_scenarios COLD
-  SRCS ${tls}
-       programs/admin_program.cc programs/applications.cc programs/audit_program.cc programs/broker_program.cc programs/build_clients.cc
-       programs/expected_topics.cc programs/monitor_program.cc programs/processor_program.cc programs/producer_program.cc
-       programs/quorum_facts.cc programs/reader_programs.cc programs/run_security.cc programs/script_program.cc
-       programs/server_properties.cc programs/share_program.cc programs/stream_program.cc programs/stream_reader.cc
-       programs/stream_topics.cc programs/topic_operations.cc programs/users_program.cc programs/window_counts.cc
-       plan/aimed_faults.cc plan/budget.cc plan/derive_plan.cc plan/draw_cluster.cc plan/draw_episodes.cc plan/draw_errors.cc
-       plan/draw_search.cc plan/draw_workload.cc plan/episode_traits.cc plan/knobs.cc
-       judge/application_ends.cc judge/bounds.cc judge/episode_checks.cc judge/java_exceptions.cc judge/join_races.cc judge/judge.cc
-       judge/lasting_causes.cc judge/limits.cc judge/queue_accounts.cc judge/request_errors.cc judge/site_events.cc judge/sites_setup.cc
-       judge/stalls.cc judge/stream_checks.cc
-       run/branch.cc run/build_world.cc run/episodes.cc run/program_places.cc run/session.cc run/simulation.cc
+  SRCS ${tls} judge/application_ends.cc judge/bounds.cc judge/episode_checks.cc judge/java_exceptions.cc judge/join_races.cc judge/judge.cc
+       judge/lasting_causes.cc judge/limits.cc judge/queue_accounts.cc judge/request_errors.cc judge/site_events.cc judge/stalls.cc
+       judge/stream_checks.cc plan/aimed_faults.cc plan/knobs.cc programs/audit_program.cc programs/broker_program.cc
+       programs/processor_program.cc programs/producer_program.cc programs/quorum_facts.cc programs/reader_programs.cc
+       programs/run_security.cc programs/share_program.cc programs/stream_program.cc programs/stream_reader.cc programs/stream_topics.cc
+       programs/window_counts.cc run/build_world.cc run/episodes.cc run/program_places.cc run/session.cc
+  UNOPTIMIZED judge/sites_setup.cc plan/budget.cc plan/derive_plan.cc plan/draw_cluster.cc plan/draw_episodes.cc plan/draw_errors.cc
+       plan/draw_search.cc plan/draw_workload.cc plan/episode_traits.cc programs/admin_program.cc programs/applications.cc
+       programs/build_clients.cc programs/expected_topics.cc programs/monitor_program.cc programs/script_program.cc
+       programs/server_properties.cc programs/topic_operations.cc programs/users_program.cc run/branch.cc run/simulation.cc
   HDRS programs/applications.h programs/broker_program.h programs/build_clients.h programs/client_programs.h programs/expected_topics.h
        programs/monitor_program.h programs/phases.h programs/quorum_facts.h programs/run_security.h programs/run_tls.h
        programs/server_properties.h programs/stream_topics.h programs/topic_operations.h programs/users.h programs/window_counts.h

@@ -8,8 +8,6 @@ import collections
 import json
 import re
 import shlex
-import shutil
-import sys
 import unittest
 
 from review_test import FAILURES, HERE, PYTHON, InFolder
@@ -173,6 +171,4 @@ class Repair(Shop):
 
 
 if __name__ == "__main__":
-    if not all(map(shutil.which, ("curl", "kcat", "sqlite3"))):
-        sys.exit(77)
     unittest.main()

@@ -1,21 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 # Stock clients against the real broker. `./dev clients` makes build/clients; a client that is not there is skipped.
-if(NOT FAULTLINE_TESTS)
-  return()
-endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-set(clients "${PROJECT_SOURCE_DIR}/build/clients")
 
 # NAME ENVIRONMENT SCRIPT: see run.py. What is neither Debian's nor PyPI's is left to `./dev clients`.
 function(faultline_client_test name environment script)
-  add_test(NAME clients.${name} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/run.py"
-           $<TARGET_FILE:faultline-broker> "${clients}" ${environment} ${script})
+  set(needs "")
+  if(environment STREQUAL "-")
+    set(needs kcat)
+  elseif(NOT environment STREQUAL "own")
+    set(needs clients/${environment})
+  endif()
   set(labels clients)
   if(name MATCHES "kafkajs|franz-go|java|dump-log|kafka-tools|kafka-streams|flink|segment-exchange|junit|share|shop|several-disks|security|releases")
     list(APPEND labels other-registries)
   endif()
-  set_tests_properties(clients.${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 600
-                       COST 50)  # they wait a lot, so they start early
+  faultline_script_test(clients.${name} run.py ${broker} "${clients}" ${environment} ${script} ${ARGN}
+    LABELS ${labels} NEEDS ${needs} TIMEOUT 600 PROPERTIES COST 50)  # they wait a lot, so they start early
 endfunction()
 
 faultline_client_test(kcat - kcat_test.py)
@@ -27,6 +26,13 @@ faultline_client_test(kafkajs own kafkajs_test.py)
 faultline_client_test(franz-go own franz_go_test.py)
 faultline_client_test(java-client own java_client_test.py)
 
+# The tests above are long, so these cases keep each client of Python in the default tests.
+set(short "-k;test_by_key;-k;test_headers_and_nulls")
+faultline_client_test(kafka-python.short newest "kafka_python_test.py;${short}")
+faultline_client_test(kafka-python-2.0.2.short kafka-python-2.0.2 "kafka_python_test.py;${short}")
+faultline_client_test(aiokafka.short newest "aiokafka_test.py;${short}")
+faultline_client_test(confluent-kafka.short newest "confluent_kafka_test.py;${short}")
+
 # What needs a coordinator, on three brokers.
 foreach(client kafkajs franz-go java-client confluent-kafka)
   set(environment own)
@@ -34,8 +40,8 @@ foreach(client kafkajs franz-go java-client confluent-kafka)
     set(environment newest)
   endif()
   string(REPLACE - _ script ${client})
-  faultline_client_test(${client}-on-three ${environment} "${script}_test.py;-k;group;-k;consumer_protocol;-k;transactions")
-  set_tests_properties(clients.${client}-on-three PROPERTIES ENVIRONMENT FAULTLINE_CLUSTER=3)
+  faultline_client_test(${client}-on-three ${environment} "${script}_test.py;-k;group;-k;consumer_protocol;-k;transactions"
+    PROPERTIES ENVIRONMENT FAULTLINE_CLUSTER=3)
 endforeach()
 
 # kill -9 under load.
@@ -43,7 +49,7 @@ faultline_client_test(crash-kcat - crash_kcat_test.py)
 faultline_client_test(crash-confluent-kafka newest crash_confluent_kafka_test.py)
 
 # Three brokers, each of which dies, stands still or is restarted under load.
-faultline_client_test(cluster-faults newest cluster_faults_test.py)
+faultline_client_test(cluster-faults newest cluster_faults_test.py USES kcat)
 faultline_client_test(cluster-groups newest cluster_groups_test.py)
 faultline_client_test(nearest-replica newest nearest_replica_test.py)
 faultline_client_test(several-disks own several_disks_test.py)

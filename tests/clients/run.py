@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the tests of one stock client with the Python environment that contains it; skips (exit code 77) if that is missing.
+"""Runs the tests of one stock client with the Python environment that contains it.
 
 Usage: run.py BROKER CLIENTS_DIRECTORY ENVIRONMENT SCRIPT [TEST]...
 ENVIRONMENT is a virtual environment below CLIENTS_DIRECTORY, "-" for a client that is a program, or "own" for a script that
@@ -11,7 +11,6 @@ features.
 import json
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 
@@ -21,15 +20,9 @@ python = sys.executable
 name = pathlib.Path(script).stem.removesuffix("_test").replace("_", "-")
 if environment == "-":
     name = name.removeprefix("crash-")
-    if not shutil.which(name):
-        print(f"skipped: {name} is not installed; ./dev clients installs it")
-        sys.exit(77)
 elif environment != "own":
     name += "" if environment == "newest" else environment.removeprefix(name)
     python = os.path.join(clients, environment, "bin", "python")
-    if not os.path.exists(python):
-        print(f"skipped: {python} is missing; ./dev clients creates it")
-        sys.exit(77)
 results = pathlib.Path(clients) / "results" / f"{name}.json"
 has_features = not script.startswith(("cluster_", "crash_", "dump_", "segment_", "engines_", "kafka_streams_", "first_programs_", "streams_", "transactions_", "scripted_", "junit_", "share_", "shop_"))
 results.parent.mkdir(parents=True, exist_ok=True)

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-if(FAULTLINE_TESTS AND NOT FAULTLINE_SANITIZE)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME deploy.image COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/image_test.py"
-           $<TARGET_FILE:faultline-broker> ${CMAKE_SYSROOT})
-  add_test(NAME deploy.dev COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/dev_test.py")
-  add_test(NAME deploy.ci COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/ci_test.py")
-  set_tests_properties(deploy.ci deploy.image deploy.dev PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
+if(NOT FAULTLINE_SANITIZE)
+  faultline_script_test(deploy.image image_test.py ${broker} ${CMAKE_SYSROOT} LABELS unit USES kcat)
+  faultline_script_test(deploy.dev dev_test.py LABELS unit)
+  faultline_script_test(deploy.ci ci_test.py LABELS unit)
+  faultline_script_test(deploy.default_tests default_tests_test.py LABELS unit)
   if(PROJECT_BINARY_DIR STREQUAL "${PROJECT_SOURCE_DIR}/build/dev")
-    add_test(NAME deploy.choose COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/choose_test.py")
+    faultline_script_test(deploy.choose choose_test.py)
   endif()
 endif()

@@ -30,7 +30,7 @@ class Dev(unittest.TestCase):
         self.programs.joinpath("python3").symlink_to(sys.executable)  # the one on the PATH may be a script that needs more programs
         self.fake("dpkg-query", "")
         self.fake("id", "echo 1000")
-        self.fake("ctest", "echo --parallel --tests-regex")
+        self.fake("ctest", "echo --rerun-failed --parallel --tests-regex")
         self.on("Linux", "x86_64")
 
     def fake(self, name: str, script: str) -> None:
@@ -42,12 +42,12 @@ class Dev(unittest.TestCase):
     def on(self, system: str, processor: str) -> None:
         self.fake("uname", f'[ "$1" = -m ] && echo {processor} || echo "{system}"')
 
-    def dev(self, *arguments: str, packages: str = "apt") -> str:
+    def dev(self, *arguments: str, packages: str = "apt", succeeds: bool = False) -> str:
         """Returns what it prints."""
         variables = {"PATH": str(self.programs), "FAULTLINE_PACKAGES": packages}
         done = subprocess.run([str(self.tree / "dev"), *arguments], env=variables, check=False, timeout=60,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        self.assertTrue(done.returncode != 0 or arguments[0] == "help", arguments)
+        self.assertEqual(done.returncode == 0, succeeds or arguments[0] == "help", f"{arguments}\n{done.stdout}")
         return done.stdout
 
     def test_an_upgraded_package_outdates_only_the_headers_that_use_it(self) -> None:
@@ -62,14 +62,15 @@ class Dev(unittest.TestCase):
                 "demmo": "demo", "demo clutser": "cluster", "demo --sed 3": "--seed", "bench kernl": "kernel",
                 "determinism first-lihgt": "first-light", "mutants --evrywhere": "--everywhere", "lessons chekc": "check",
                 "judges --flul": "--full", "kafka --versoin 4.0.0": "--version", "hunt --sedes 1..3": "--seeds",
-                "clients --fulll": "--full", "test --parralel 2": "--parallel", "test --quikc": "--quick"}.items():
+                "clients --fulll": "--full", "test --parralel 2": "--parallel", "test --quikc": "--quick", "test --al": "--all"}.items():
             with self.subTest(arguments):
                 told = self.dev(*arguments.split())
                 self.assertIn(f"did you mean {meant}?", told)
                 self.assertNotIn(BEGINS, told)
 
     def test_rejects_what_is_close_to_nothing(self) -> None:
-        for arguments in ("xyzzy", "planner now", "demo --seed many", "lint no/such/file.cc"):
+        for arguments in ("xyzzy", "planner now", "demo --seed many", "lint no/such/file.cc",
+                          "test utf8", "test -N utf8", "test -Rutf8", "test -j -R utf8", "test -R", "test --rerun-failed"):
             with self.subTest(arguments):
                 told = self.dev(*arguments.split())
                 self.assertRegex(told, r"\Adev: .*\n\Z")
@@ -81,7 +82,7 @@ class Dev(unittest.TestCase):
                           "lessons grade folder --csv out.csv", "claims 3 4 --write", "campaign --time 8h --jobs 2",
                           "judges --full --only isr", "hunt --seeds 1..2 kcat", "tidy --days 3 --minutes 1", "cluster 3 19092 1",
                           "playground scenarios/swarm.json --seed 3 --set a=b", "arm check", "image faultline out arm64",
-                          "build faultline", "test -R Scope", "setup", "fuzz -runs=3", "bench-kafka --rounds 1 --only latency"):
+                          "build faultline", "test -R Scope", "test --all -j 2 -LE sim", "setup", "fuzz -runs=3", "bench-kafka --rounds 1 --only latency"):
             with self.subTest(arguments):
                 self.assertIn(BEGINS, self.dev(*arguments.split()))
 
@@ -89,7 +90,7 @@ class Dev(unittest.TestCase):
         for system, name in {"Darwin": "macOS", "MINGW64_NT-10.0-19045": "Windows", "FreeBSD": "FreeBSD"}.items():
             with self.subTest(system):
                 self.on(system, "arm64")
-                told = self.dev("demo")
+                told = self.dev("programs")
                 self.assertRegex(told, rf"\Adev: .*\b{name}; .*docs/index\.html.*pip install docs/faultline_sim-.*container.*\n\Z")
                 self.assertIn(told, self.dev("help"))
 
@@ -108,6 +109,35 @@ class Dev(unittest.TestCase):
             self.assertIn("build/conda/bin/clang++", self.dev("demo", packages=""))
             self.assertRegex((self.tree / "build/install.log").read_text(), rf"\A{name} create .*--channel conda-forge .*clangxx=19")
             shutil.rmtree(self.tree / "build")
+
+    def test_uses_apt_if_it_offers_all_packages(self) -> None:
+        self.fake("id", "echo 0")
+        self.fake("apt-cache", "")
+        self.fake("cmake", "exit 1")
+        for offers, uses_apt, updates in (("true", True, 0), ("grep -q update build/calls", True, 1), ("false", False, 1)):
+            with self.subTest(offers):
+                self.fake("apt-get", f'mkdir -p build; echo "$*" >>build/calls; [ "$1" != --simulate ] || {offers}')
+                for _ in range(2):
+                    self.assertEqual(uses_apt, "conda-forge" not in self.dev("programs", packages=""))
+                calls = (self.tree / "build/calls").read_text(encoding="utf-8")
+                self.assertEqual((uses_apt, updates), ("install -y" in calls, calls.count("update")))
+                shutil.rmtree(self.tree / "build")
+
+    def test_the_demo_comes_from_the_wheel_if_there_is_no_compiler(self) -> None:
+        (self.tree / "docs").symlink_to(ROOT / "docs")
+        self.assertRegex(self.dev("demo", packages="conda"), r"expected apt, conda-forge or none\n\Z")
+        self.fake("python3", "exit 1")
+        self.assertIn("needs Python 3.11 or later", self.dev("demo", packages=""))
+        self.fake("show", 'echo "$0" "$@"')
+        self.programs.joinpath("ln").symlink_to(str(shutil.which("ln")))
+        self.fake("python3.12", '[ "$2" != venv ] || for name in python faultline; do mkdir -p $4/bin; ln -s $PATH/show $4/bin/$name; done')
+        for system, packages in (("Linux", ""), ("Linux", "none"), ("Darwin", "")):
+            with self.subTest(system=system, packages=packages):
+                self.on(system, "x86_64")
+                self.assertRegex(self.dev("demo", "cluster", packages=packages, succeeds=True),
+                                 r"(?s)demo of the portable wheel.*build/portable/bin/faultline demo .* cluster\n")
+                self.assertIn("pip install docs/faultline_sim-", (self.tree / "build/portable.log").read_text(encoding="utf-8"))
+                shutil.rmtree(self.tree / "build")
 
     def test_the_configuration_does_not_depend_on_earlier_builds(self) -> None:
         self.fake("cmake", 'echo cmake "$@" >&2; exit 1')

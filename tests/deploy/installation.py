@@ -90,7 +90,7 @@ def conda_forge(folder: pathlib.Path) -> None:
     run(folder, "build/conda/bin/cmake", "--build", "build/demo", "--target", "faultline", "faultline-broker")
     use_program(folder / "build/demo", current_demo())
     if os.environ.get("CI_FULL"):
-        run(folder, "env", "-u", "FAULTLINE_ALLOWED_SKIPS", *dev, "test")
+        run(folder, "env", "-u", "FAULTLINE_ALLOWED_SKIPS", *dev, "test", "--all")
 
 
 ROUTES: dict[str, Callable[[pathlib.Path], None]] = {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs one folder of tests in the Python environment that has their packages. Exits with 77 (skipped) if it is missing.
+"""Runs one folder of tests in the Python environment that has their packages.
 
 Usage: run.py ENVIRONMENT FAULTLINE FOLDER [PYTEST_ARGUMENT]..."""
 import os
@@ -10,9 +10,6 @@ import sys
 environment, faultline, folder, *arguments = sys.argv[1:]
 here = pathlib.Path(__file__).resolve().parent
 python = pathlib.Path(environment) / "bin" / "python"
-if not python.exists():
-    print(f"skipped: {python} is missing; ./dev test creates build/python, and ./dev lessons creates build/lessons")
-    sys.exit(77)
 variables = {**os.environ, "PYTHONDONTWRITEBYTECODE": "1", "FAULTLINE": faultline, "MPLBACKEND": "agg",
              "PYTHONPATH": os.pathsep.join(str(here.parents[1] / source) for source in ("analysis/python", "notebooks"))}
 command = [str(python), "-m", "pytest", "-qrfEs", "-p", "no:cacheprovider", "--rootdir", str(here), str(here / folder), *arguments]

@@ -1,9 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
-if(FAULTLINE_TESTS)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME released.files_still_open COMMAND Python3::Interpreter -B
-    "${CMAKE_CURRENT_SOURCE_DIR}/released_test.py" $<TARGET_FILE:faultline> $<TARGET_FILE:faultline-broker>)
-  add_test(NAME released.versions COMMAND Python3::Interpreter -B
-    "${CMAKE_CURRENT_SOURCE_DIR}/versions_test.py" $<TARGET_FILE:faultline>)
-  set_tests_properties(released.versions released.files_still_open PROPERTIES LABELS golden)
-endif()
+faultline_script_test(released.files_still_open released_test.py ${faultline} ${broker} LABELS golden)
+faultline_script_test(released.versions versions_test.py ${faultline} LABELS golden)
+faultline_script_test(released.short released_test.py ${faultline} ${broker} -k recorded_runs -k layouts -k results -k directories LABELS golden)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Gives what users of every release have stored to the tools of today, which must open all of it (see README.md).
 
-Usage: released_test.py FAULTLINE FAULTLINE_BROKER
+Usage: released_test.py FAULTLINE FAULTLINE_BROKER [TEST]...
 """
 
 import json
@@ -121,4 +121,4 @@ class Released(unittest.TestCase):
 
 if __name__ == "__main__":
     Released.faultline, Released.broker = map(os.path.abspath, sys.argv[1:3])
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])

@@ -3,9 +3,8 @@
 # shrink: replace an entry by a test with a patch in tests/mutants/fixes.
 function(faultline_kept_seeds scenario)
   foreach(seed IN LISTS ARGN)
-    add_test(NAME seeds.${scenario}.${seed} COMMAND "${CMAKE_COMMAND}" -E env $<TARGET_FILE:faultline>  # ctest lists no command whose program is not built
-             check "${PROJECT_SOURCE_DIR}/scenarios/${scenario}.json" --seeds ${seed})
-    set_tests_properties(seeds.${scenario}.${seed} PROPERTIES LABELS repetitions)
+    faultline_script_test(seeds.${scenario}.${seed} "${CMAKE_COMMAND}" -E env ${faultline}  # ctest lists no command whose program is not built
+      check "${PROJECT_SOURCE_DIR}/scenarios/${scenario}.json" --seeds ${seed} LABELS repetitions)
   endforeach()
 endfunction()
 

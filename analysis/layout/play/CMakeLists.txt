@@ -3,7 +3,8 @@
 find_package(nlohmann_json REQUIRED)
 faultline_library(
   faultline_layout_play
-  SRCS check.cc forks.cc play.cc play_text.cc stage.cc watch.cc
+  SRCS watch.cc
+  UNOPTIMIZED check.cc forks.cc play.cc play_text.cc stage.cc
   HDRS check.h forks.h play.h stage.h watch.h
   DEPS faultline_base faultline_deployment faultline_layout faultline_layout_sources faultline_scenarios
   PRIVATE_LIBS nlohmann_json::nlohmann_json)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 faultline_library(
   faultline_shrink
-  SRCS broker_passes.cc cluster_passes.cc error_passes.cc fault_passes.cc oracle.cc shrink.cc signature.cc workload_passes.cc
+  UNOPTIMIZED broker_passes.cc cluster_passes.cc error_passes.cc fault_passes.cc oracle.cc shrink.cc signature.cc workload_passes.cc
   HDRS oracle.h passes.h shrink.h signature.h
   DEPS faultline_base faultline_scenario_schema faultline_scenarios faultline_check)

@@ -5,5 +5,7 @@ faultline_library(faultline_whole_file POSIX SRCS whole_file.cc HDRS whole_file.
 faultline_library(faultline_report_text SRCS text.cc HDRS text.h DEPS faultline_base)
 # Below everything that shows an outcome.
 faultline_library(
-  faultline_outcome COLD SRCS failover_text.cc harm_text.cc load_text.cc outcome_text.cc repair_text.cc stall_text.cc worst_effect.cc HDRS outcome_text.h
+  faultline_outcome COLD
+  UNOPTIMIZED failover_text.cc harm_text.cc load_text.cc outcome_text.cc repair_text.cc stall_text.cc worst_effect.cc
+  HDRS outcome_text.h
   DEPS faultline_base faultline_check faultline_report_text faultline_shell_text)

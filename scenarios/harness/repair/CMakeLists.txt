@@ -3,12 +3,12 @@ find_package(nlohmann_json REQUIRED)
 # Each run proposes repairs, so the table lies below the simulator, and the trials above it.
 faultline_library(
   faultline_remedies COLD
-  SRCS candidates.cc remedies.cc shapes.cc
+  UNOPTIMIZED candidates.cc remedies.cc shapes.cc
   HDRS candidates.h remedies.h shapes.h
   DEPS faultline_check faultline_scenario_schema)
 faultline_library(
   faultline_trials COLD
-  SRCS effect.cc trials.cc
+  UNOPTIMIZED effect.cc trials.cc
   HDRS effect.h trials.h
   DEPS faultline_remedies faultline_scenarios
   PRIVATE_LIBS nlohmann_json::nlohmann_json)

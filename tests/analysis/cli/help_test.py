@@ -109,6 +109,52 @@ class Pages(InFolder):
         self.assertEqual(*plans)
 
 
+class Verbs(InFolder):
+    """Most other tests of verbs are long, so this one keeps each verb in the default tests."""
+
+    # A command, its exit code, and a pattern for its output. Later commands read the files of earlier ones.
+    CALLS = (
+        ("demo", 0, r"LOST +\d+ of"),
+        ("init my.yaml", 0, r"faultline run my\.yaml"),
+        ("lint my.yaml", 0, "3 brokers"),
+        ("run short.yaml -o a.flrun", 0, r"try +--set '\S+flush.messages=1'"),
+        ("check short.yaml --seeds 1..2 --results a.jsonl", 0, "passed in 2 runs"),
+        ("merge a.jsonl a.jsonl", 0, "passed in 2 runs"),
+        ("compare short.yaml --seeds 1..2 --versus topics.orders.config.flush.messages=1", 0, "lose records; with flush.messages=1, none"),
+        ("review short.yaml", 1, "If b1 loses power, orders loses"),
+        ("layout propose topics.txt --remove 1", 0, "orders"),
+        ("metrics short.yaml -o -", 0, "kafka_server_"),
+        ("why a.flrun --compare 0", 0, "flush.messages"),
+        ("report a.flrun -o a.html", 0, r"a\.html"),
+        ("playground --module planner.wasm.gz -o play.html", 0, r"play\.html"),
+        ("events a.flrun --kind fault", 0, "power_loss"),
+        ("replay a.flrun", 0, "equal bit for bit"),
+        ("diff a.flrun a.flrun", 0, "equal"),
+        ("reproduce --facts ROOT/tests/analysis/incident/cases/15-restart-refuses/logs", 0, "min.insync.replicas"),
+        ("shrink a.flrun", 0, "power_loss"),
+        ("branch a.flrun --at 1s --seeds 2 --symptom lost", 1, "of 2"),
+        ("museum list", 0, "(?i)b31"),
+        ("model check two-phase-commit --variant hasty", 1, "VIOLATED"),
+        ("dump data/plain-0/00000000000000000000.log", 0, "(?i)offset"),
+        ("stream ROOT/scenarios/streams/active-customers.json --try records.txt", 0, "Oslo"),
+        ("certificates tls", 0, "tls/"),
+        ("import --bootstrap ADDRESS -o cluster", 0, "1 broker"),
+        ("calibrate --bootstrap ADDRESS --seconds 0", 64, "--seconds"),  # a measurement is long; calibrate_test fits simulated ones
+        ("help words", 0, "STALLED"),
+        ("completion bash", 0, "complete "))
+
+    def test_each_verb_runs_once(self):
+        self.assertCountEqual(re.findall(r"(?m)^  (\w+)  *[A-Z]", faultline("help").stdout), [words.split()[0] for words, *_ in self.CALLS])
+        shutil.unpack_archive(ROOT / "tests/released/b22d1cc4/data-clean.tar.gz")
+        pathlib.Path("records.txt").write_text('a:{"active": 1, "city": "Oslo"}\n', encoding="utf-8")
+        with Broker(BROKER) as broker:
+            create_topic(broker.port, "orders")
+            for words, code, pattern in self.CALLS:
+                with self.subTest(words):
+                    done = self.call(words.replace("ADDRESS", f"127.0.0.1:{broker.port}").replace("ROOT", shlex.quote(str(ROOT))), (code,))
+                    self.assertRegex(done.stdout + done.stderr, pattern)
+
+
 class Files(InFolder):
     VERBS = ("run", "check", "compare --versus=until.time=13s --jobs 1", "why --compare 0", "shrink --budget 1s", "branch --at 1s --seeds 1",
              "report -o a.html", "metrics -o a.om", "playground --module planner.wasm.gz")

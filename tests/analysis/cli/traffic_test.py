@@ -272,9 +272,10 @@ class Templates(Case):
         for name in re.findall(r"(?m)^(\S+) .*\?$", subprocess.check_output([FAULTLINE, "init", "--list"], text=True)):
             with self.subTest(name):
                 played = subprocess.check_output([FAULTLINE, "init", "--template", name], text=True)
-                run = self.play(played)
+                pastes = REPEATS_ALL or name == "broker-dies"  # in cli.story.Templates, `run` simulates the repairs of all templates
+                run = json.loads(self.call(played, "--json", *([] if pastes else ["--no-try"])))
                 self.assertNotIn("unexplained", [stall["cause"] for stall in run["stalls"]])
-                if REPEATS_ALL or name == "broker-dies":  # `run` has played each try itself
+                if pastes:
                     self.assert_advice_helps(played, run)
 
 

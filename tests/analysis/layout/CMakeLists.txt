@@ -2,17 +2,13 @@
 faultline_test(
   layout_test SRCS page_test.cc plan_test.cc prices_test.cc propose_test.cc read_test.cc risk_test.cc sizing_test.cc survivors_test.cc
   DEPS faultline_layout LABELS unit)
-faultline_test(layout_play_test SRCS play_test.cc DEPS faultline_layout_play faultline_layout_sources LABELS sim)
-faultline_test(layout_sources_test SRCS write_scenario_test.cc DEPS faultline_layout_sources LABELS unit)
-faultline_test(layout_people_test SRCS people_test.cc DEPS faultline_cli LABELS unit PRIVATE_LIBS faultline_test_places)
+faultline_test(
+  layout_play_test
+  SRCS people_test.cc play_test.cc write_scenario_test.cc
+  DEPS faultline_layout_play faultline_layout_sources faultline_cli
+  LABELS sim unit
+  PRIVATE_LIBS faultline_test_places)
+faultline_aliases(layout_play_test layout_sources_test layout_people_test)
 # Runs the command against a real port.
-if(FAULTLINE_TESTS)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME layout.live
-           COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/live_test.py" $<TARGET_FILE:faultline>
-                   $<TARGET_FILE:faultline-broker>)
-  set_tests_properties(layout.live PROPERTIES LABELS clients TIMEOUT 120)
-  add_test(NAME layout.move
-           COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/move_test.py" $<TARGET_FILE:faultline>)
-  set_tests_properties(layout.move PROPERTIES LABELS unit TIMEOUT 120)
-endif()
+faultline_script_test(layout.live live_test.py ${faultline} ${broker} LABELS clients TIMEOUT 120)
+faultline_script_test(layout.move move_test.py ${faultline} LABELS unit TIMEOUT 120)

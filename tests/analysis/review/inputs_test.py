@@ -359,7 +359,4 @@ class Rendering(Case):
 
 
 if __name__ == "__main__":
-    if "Rendering" in sys.argv and not all(map(shutil.which, ("kustomize", "helm", "docker-compose"))):
-        print("skipped: kustomize, helm or docker-compose is not on the PATH")
-        sys.exit(77)
     unittest.main(verbosity=2)  # prints the reason for each skip

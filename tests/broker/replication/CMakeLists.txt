@@ -8,12 +8,8 @@ faultline_test(
   DEPS faultline_replication_core faultline_controller_core
   LABELS unit property)
 faultline_test(
-  fetched_records_test
-  SRCS fetched_records_test.cc
-  DEPS faultline_replication
-  LABELS unit)
-faultline_test(
   replica_set_test
-  SRCS replica_set_test.cc ../../support/memory_network.cc
+  SRCS ../../support/memory_network.cc fetched_records_test.cc replica_set_test.cc
   DEPS faultline_replication faultline_memory_disk
   LABELS unit)
+faultline_aliases(replica_set_test fetched_records_test)

@@ -8,22 +8,12 @@ faultline_test(
   DEPS faultline_test_cluster
   LABELS unit property)
 
-if(FAULTLINE_TESTS)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME runtime.process COMMAND Python3::Interpreter -B
-           "${CMAKE_CURRENT_SOURCE_DIR}/process_test.py" $<TARGET_FILE:faultline-broker>)
-  add_test(NAME runtime.data_directory COMMAND Python3::Interpreter -B
-           "${CMAKE_CURRENT_SOURCE_DIR}/data_directory_test.py" $<TARGET_FILE:faultline-broker>)
-  add_test(NAME runtime.test_cluster COMMAND Python3::Interpreter -B
-           "${CMAKE_CURRENT_SOURCE_DIR}/test_cluster_test.py" $<TARGET_FILE:faultline-broker>)
-  add_test(NAME runtime.hostile COMMAND Python3::Interpreter -B -W ignore
-           "${CMAKE_CURRENT_SOURCE_DIR}/hostile_test.py" $<TARGET_FILE:faultline-broker>)
-  # These measure latency, so nothing else runs at the same time.
-  set_tests_properties(runtime.process runtime.data_directory runtime.test_cluster runtime.hostile PROPERTIES LABELS unit TIMEOUT 300)
-  set_tests_properties(runtime.process PROPERTIES COST 50)
-  set_tests_properties(runtime.hostile PROPERTIES RUN_SERIAL TRUE
-                       ENVIRONMENT "FAULTLINE_SANITIZE=${FAULTLINE_SANITIZE}")
-endif()
+faultline_script_test(runtime.process process_test.py ${broker} LABELS unit TIMEOUT 300 PROPERTIES COST 50)
+faultline_script_test(runtime.data_directory data_directory_test.py ${broker} LABELS unit TIMEOUT 300)
+faultline_script_test(runtime.test_cluster test_cluster_test.py ${broker} LABELS unit TIMEOUT 300)
+# This one measures latency, so nothing else runs at the same time.
+faultline_script_test(runtime.hostile hostile_test.py ${broker} LABELS unit TIMEOUT 300
+  PROPERTIES RUN_SERIAL TRUE ENVIRONMENT "FAULTLINE_SANITIZE=${FAULTLINE_SANITIZE}" ENVIRONMENT_MODIFICATION PYTHONWARNINGS=set:ignore)
 
 # Sanitizers add calls of their own to the archives.
 if(FAULTLINE_TESTS AND NOT FAULTLINE_SANITIZE AND NOT FAULTLINE_LIBCXX AND CMAKE_GENERATOR STREQUAL "Ninja")
@@ -40,7 +30,5 @@ if(FAULTLINE_TESTS AND NOT FAULTLINE_SANITIZE AND NOT FAULTLINE_LIBCXX AND CMAKE
       endif()
     endforeach()
   endforeach()
-  add_test(NAME runtime.symbols COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/symbols_test.py"
-           "${PROJECT_BINARY_DIR}" "${CMAKE_NM}" ${archives})
-  set_tests_properties(runtime.symbols PROPERTIES LABELS unit)
+  faultline_script_test(runtime.symbols symbols_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_NM}" ${archives} LABELS unit)
 endif()

@@ -1,4 +1,4 @@
-faultline_library(message_samples SRCS message_samples.cc HDRS message_samples.h DEPS faultline_registry)
+faultline_library(message_samples UNOPTIMIZED message_samples.cc HDRS message_samples.h DEPS faultline_registry)
 faultline_test(
   wire_batch_test
   SRCS batch_check_test.cc compression_test.cc error_codes_test.cc record_batch_test.cc record_scan_test.cc

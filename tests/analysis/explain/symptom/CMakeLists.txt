@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-faultline_test(symptom_test SRCS symptom_test.cc DEPS faultline_symptom_findings faultline_shrink LABELS unit sim)
+faultline_test(symptom_test SRCS symptom_test.cc DEPS faultline_symptom faultline_shrink LABELS unit sim)

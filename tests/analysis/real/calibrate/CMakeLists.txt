@@ -5,11 +5,5 @@ faultline_test(
   DEPS faultline_calibrate
   LABELS unit sim)
 # Tests the command against a broker on a real port.
-if(FAULTLINE_TESTS)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME calibrate.command
-           COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/calibrate_test.py" $<TARGET_FILE:faultline>
-                   $<TARGET_FILE:faultline-broker>)
-  set_tests_properties(calibrate.command PROPERTIES LABELS clients TIMEOUT 300
-    SKIP_REGULAR_EXPRESSION "too busy to be measured")
-endif()
+faultline_script_test(calibrate.command calibrate_test.py ${faultline} ${broker} LABELS clients TIMEOUT 300
+  PROPERTIES SKIP_REGULAR_EXPRESSION "too busy to be measured")

@@ -7,11 +7,5 @@ faultline_test(
   DEPS faultline_play faultline_playground faultline_scenarios faultline_test_places
   PRIVATE_LIBS nlohmann_json::nlohmann_json
   LABELS unit sim)
-if(FAULTLINE_TESTS)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-  add_test(NAME playground.stories_are_true
-    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/stories_test.py" $<TARGET_FILE:faultline>)
-  add_test(NAME playground.cafe_is_true
-    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/cafe_test.py" $<TARGET_FILE:faultline>)
-  set_tests_properties(playground.stories_are_true playground.cafe_is_true PROPERTIES LABELS sim)
-endif()
+faultline_script_test(playground.stories_are_true stories_test.py ${faultline} LABELS sim)
+faultline_script_test(playground.cafe_is_true cafe_test.py ${faultline} LABELS sim)
