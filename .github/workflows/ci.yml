@@ -32,8 +32,17 @@ jobs:
       GIT_CONFIG_KEY_0: safe.directory
       GIT_CONFIG_VALUE_0: "*"
       STAGE: ${{ matrix.stage }}
+      CCACHE_DIR: /ccache
+      CCACHE_MAXSIZE: 300M  # GitHub keeps 10 GB for all stages together
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0  # tests and lint need earlier commits
+      - uses: actions/cache@v4
+        with:
+          path: /ccache
+          key: ccache/${{ matrix.stage }}/${{ github.sha }}
+          restore-keys: |
+            ccache/${{ matrix.stage }}/
+            ccache/test/
       - run: .ci/run "$STAGE"

@@ -64,6 +64,17 @@ class Stages(Repository):
         self.assertRegex(output, "long +left out: no time")
         self.assertEqual(["fixed", "long", *started[1:]], self.ci(stages)[1])
 
+    def test_a_turn_starts_if_it_can_end_by_minute_60(self):
+        self.assertEqual(["fits"], self.ci("fits 59 true\nlate 61 true")[1])
+
+    def test_the_last_pass_corrects_the_estimate(self):
+        stages = "quick 20 true\nslow 1 true"
+        self.ci(stages)
+        self.write(".cache/faultline-ci/slow.seconds", "1200\n")
+        self.assertEqual(["quick"], self.ci(stages, CI_MINUTES="10")[1])
+        self.write("a.cc", "new")
+        self.assertEqual([], self.ci(stages, CI_MINUTES="10")[1], "the quick pass may have compiled nothing")
+
     def test_a_turn_whose_paths_have_changed_comes_first(self):
         stages = "a 1 true\n  paths: one\nb 1 true\n  paths: other *.h"
         for name, order in {"one/a.cc": "ab", "other/b.cc": "ba", "other/README.md": "ab", "any/b.h": "ba"}.items():
