@@ -274,6 +274,7 @@ class BrokerProcess {
       const bool gave_up = was_asked_to_stop_ && started.error().code == ErrorCode::kClosed;
       co_return gave_up ? kExitOk : exit_code_of(started.error().code);
     }
+    co_await broker_.wait_until_listed();
     if (metrics_at) start(metrics_, "metrics", *metrics_at);
     std::string lines;
     if (control_at)

@@ -160,6 +160,16 @@ Task<Result<void>> Broker::abort() {
   co_return Result<void>{};
 }
 
+Task<void> Broker::wait_until_listed() {
+  while (config_.is_broker() && !is_asked_to_stop_ && !health_.has_failed()) {
+    const auto& brokers = cluster_->metadata.image().brokers;
+    const auto own = brokers.find(config_.node_id);
+    if (own != brokers.end() && !own->second.is_fenced) co_return;
+    const Result<void> slept = co_await env_.sleep(milliseconds(2));
+    if (!slept) co_return;
+  }
+}
+
 std::optional<LeaderEpoch> Broker::controller_epoch() const {
   if (cluster_ == nullptr || !cluster_->metadata.is_active()) return std::nullopt;
   return cluster_->metadata.epoch();

@@ -55,6 +55,10 @@ class Broker {
   // flushed and the clean-shutdown marker is written. If the log directory fails, it returns an
   // error immediately and leaves the rest to recovery.
   Task<Result<void>> run();
+  // Call it after start(). Waits until the broker's own metadata lists it, or until request_stop().
+  // The controller's heartbeat response may overtake that record, and librdkafka's admin client
+  // does not repeat a Metadata request whose response lacks the controller.
+  Task<void> wait_until_listed();
   // Makes run() return. Must not be called from a destructor.
   void request_stop();
   // Call it after start(). Every log emits an event that describes its contents (for simulations).

@@ -57,6 +57,7 @@ Task<DescribeClusterResponse> handle_describe_cluster(BrokerContext& broker, Req
   if (asks_controllers) co_return describe_controllers(broker);
   DescribeClusterResponse response;
   response.cluster_id = broker.cluster_id;
+  response.controller_id = -1;
   for (const auto& [id, image] : broker.metadata.image().brokers) {
     const bool is_wanted = !image.is_fenced || request.include_fenced_brokers;
     const auto* endpoint = endpoint_of(image, info.listener);
@@ -67,8 +68,9 @@ Task<DescribeClusterResponse> handle_describe_cluster(BrokerContext& broker, Req
     entry.port = endpoint->port;
     entry.rack = image.rack;
     entry.is_fenced = image.is_fenced;
+    if (!image.is_fenced && (response.controller_id < 0 || id == broker.config.node_id))
+      response.controller_id = id;
   }
-  response.controller_id = broker.config.node_id;
   if (request.include_cluster_authorized_operations)
     response.cluster_authorized_operations = kClusterOperations;
   co_return response;

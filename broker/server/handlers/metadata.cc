@@ -114,7 +114,11 @@ void describe_cluster(BrokerContext& broker, const RequestInfo& info,
     entry.rack = image.rack;
   }
   response.cluster_id = broker.cluster_id;
-  response.controller_id = broker.config.node_id;
+  // As in Kafka, it is one of the listed brokers, also if this one is fenced.
+  response.controller_id = -1;
+  for (const MetadataResponse::Broker& each : response.brokers)
+    if (response.controller_id < 0 || each.node_id == broker.config.node_id)
+      response.controller_id = each.node_id;
   if (request.include_cluster_authorized_operations)
     response.cluster_authorized_operations = kClusterOperations;
 }

@@ -19,9 +19,11 @@ import time
 import unittest
 import urllib.error
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from real_broker import ask_versions, frame, read_frame
+from real_cluster import Cluster
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 SECONDS = 60
@@ -68,7 +70,24 @@ def create_topic(connection, name):
     return struct.unpack_from(">h", read_frame(connection), 4 + 4 + 4 + len(text))[0]
 
 
+def first_metadata(node):
+    """Starts a node, and returns the brokers and the controller of its first Metadata response."""
+    with socket.create_connection(("127.0.0.1", node.start().port), timeout=SECONDS) as connection:
+        connection.sendall(frame(3, 1, 5, struct.pack(">i", 0)))
+        response = read_frame(connection)
+    *brokers, controller = (struct.unpack_from(">i", response, at)[0] for at in range(8, len(response), struct.calcsize(">ih9sih")))
+    return brokers, controller
+
+
 class TestCluster(unittest.TestCase):
+    def test_a_broker_that_is_ready_lists_itself_as_the_controller(self):
+        for _ in range(8):
+            cluster = Cluster(PROGRAM)
+            self.addCleanup(cluster.__exit__)
+            with ThreadPoolExecutor(3) as pool:
+                for number, (brokers, controller) in enumerate(pool.map(first_metadata, cluster.nodes), 1):
+                    self.assertEqual((controller, number in brokers), (number, True))
+
     def test_a_request_from_a_web_page_has_no_effect(self):
         with Brokers("1") as brokers:
             before = brokers.states()
