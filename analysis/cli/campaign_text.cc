@@ -187,7 +187,12 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
     for (const check::HarmKind& kind : check::kHarmKinds) {
       counts.harm.*kind.count += outcome.harm.*kind.count;
       counts.runs_with_kind.*kind.count += outcome.harm.*kind.count > 0 ? 1 : 0;
+      if (const auto cause = outcome.harm_causes.find(std::string(kind.key));
+          cause != outcome.harm_causes.end() &&
+          outcome.harm.*kind.count > counts.worst_harms[kind.key].count)
+        counts.worst_harms[kind.key] = {outcome.harm.*kind.count, seed, cause->second};
     }
+    counts.backlog += outcome.backlog;
     const bool warns = std::ranges::any_of(
         outcome.remarks, [](const std::string& each) { return !each.starts_with("SCALE"); });
     counts.runs_with_harm += outcome.harm != check::Harm{} || warns ? 1 : 0;
@@ -205,13 +210,21 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
   return counts;
 }
 
+report::OutcomeLines campaign_outcome(const report::RunCounts& counts,
+                                      const search::Results& results) {
+  report::OutcomeLines lines = outcome_of(counts);
+  const auto command = [&](uint64_t seed) { return search::run_command(results, seed); };
+  std::ranges::move(repair_lines(counts, command), std::back_inserter(lines));
+  return lines;
+}
+
 std::string campaign_text(const scenarios::Scenario& scenario, const search::Results& results,
                           const search::Summary& summary, const Console& console, bool is_verbose) {
   const bool is_good = campaign_exit(scenario, summary) == Exit::kHeld;
   const std::vector<search::Line> lines = lines_of(scenario, results);
   const report::RunCounts counts = counts_of(lines, results, summary);
   std::string text =
-      outcome_text(report::outcome_of(counts), console) +
+      outcome_text(campaign_outcome(counts, results), console) +
       outcome_text(rules_warning(scenario), console) +
       fmt::format("{}  {}  {} seed{}, {}\n", console.styled(Style::kBold, "RUNS    "),
                   scenario.name, summary.runs, plural(summary.runs),

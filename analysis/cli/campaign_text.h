@@ -23,6 +23,10 @@ Exit campaign_exit(const scenarios::Scenario& scenario, const search::Summary& s
 report::RunCounts counts_of(const std::vector<search::Line>& lines, const search::Results& results,
                             const search::Summary& summary);
 
+// Returns the harms with their causes, the result, and the command that simulates the repairs.
+report::OutcomeLines campaign_outcome(const report::RunCounts& counts,
+                                      const search::Results& results);
+
 // Formats what was lost, whether promises were broken, the failures, what the clients experienced,
 // and the faults. With `is_verbose`, also what was reached inside the broker.
 std::string campaign_text(const scenarios::Scenario& scenario, const search::Results& results,

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/cli/applications.h"
 #include "analysis/cli/campaign_text.h"
 #include "analysis/cli/figures_text.h"
 #include "analysis/cli/files.h"
@@ -72,6 +73,9 @@ std::expected<Side, Exit> prepare(const CompareOptions& options, bool is_second,
   if (!symptom) return std::unexpected(symptom.error());
   side.symptom = std::move(*symptom);
   side.results.seeds = seeds;
+  side.results.file = file;
+  for (const std::string& set : sets) side.results.sets.push_back(shown_set(set));
+  side.results.options = program_options(own_console);
   if (!options.other.empty()) side.name = file;
   std::vector<std::string> own =
       is_second ? options.versus : replaced_software(options, console.applications);
@@ -243,7 +247,7 @@ std::string side_text(std::string_view letter, const Side& side, const Console& 
   const report::RunCounts counts =
       counts_of(lines_of(side.scenario, side.results), side.results, side.summary);
   return fmt::format("  {}  {}\n", letter, side.name) +
-         outcome_text(report::outcome_of(counts), console, 5) +
+         outcome_text(campaign_outcome(counts, side.results), console, 5) +
          outcome_text({{"rules", report::rules_words(rules_name(side.scenario.rules))}}, console,
                       5);
 }

@@ -41,9 +41,12 @@ std::string amount_text(const Match& match) {
 
 std::string remedy_text(const Remedy& remedy, const Match& match) {
   std::string text = remedy.set;
-  if (remedy.effect != Remedy::Effect::kPrevents)
+  if (remedy.span.ns > 0)
     text += fmt::format(": {} {}", symptom::span_text(remedy.span),
-                        remedy.effect == Remedy::Effect::kLessens ? "remain" : "as before");
+                        remedy.effect == Remedy::Effect::kLessens || !remedy.worse.empty()
+                            ? "remain"
+                            : "as before");
+  if (!remedy.worse.empty()) text += "; " + remedy.worse;
   if (remedy.waits.ns > 0)
     text += fmt::format("; but {} waits for {}", match.stage.filled("$writer"),
                         symptom::span_text(remedy.waits));
@@ -57,6 +60,8 @@ std::string remedies_text(const Answer& answer, const Console& console) {
                                   : remedy.effect == Remedy::Effect::kLessens ? "lessens"
                                                                               : "no help";
     text += told(what, remedy_text(remedy, *answer.found), console);
+    if (remedy.effect != Remedy::Effect::kNone && !remedy.price.empty())
+      text += told("price", remedy.price, console);
   }
   return text;
 }
@@ -126,9 +131,9 @@ std::string match_json(const Match& match) {
 
 std::string remedy_json(const Remedy& remedy) {
   constexpr std::string_view kEffects[] = {"prevents", "lessens", "none"};
-  return fmt::format(R"({{"set":{},"effect":"{}","left_ms":{},"waits_ms":{}}})",
+  return fmt::format(R"({{"set":{},"effect":"{}","left_ms":{},"waits_ms":{},"price":{}}})",
                      quoted_json(remedy.set), kEffects[static_cast<size_t>(remedy.effect)],
-                     remedy.span.to_ms(), remedy.waits.to_ms());
+                     remedy.span.to_ms(), remedy.waits.to_ms(), quoted_json(remedy.price));
 }
 
 std::string error_json(const incident::SeenError& error) {

@@ -103,7 +103,7 @@ std::string outcome_text(const report::OutcomeLines& lines, const Console& conso
         line.is_detail() ? fmt::format("  {:<7}", line.label)
                          : console.styled(Style::kBold, fmt::format("{:<9}", line.title()));
     const size_t margin = indent + std::max<size_t>(9, line.title().size()) + 1;
-    const bool is_pasted = line.label == "try";
+    const bool is_pasted = line.label == "try" || line.label == "run";
     text += fmt::format(
         "{}{} {}\n", std::string(indent, ' '), label,
         console.styled(style_of(line.mood),

@@ -98,6 +98,7 @@ struct Deployment {
   Roots roots{};
   std::set<std::string> inputs{};  // the files that were read for it
   Settings others{};  // what no simulation uses; only a change of it is reported, by its key
+  bool is_before_3_7 = false;  // an image or a version in the files is that of an older Kafka
 };
 
 struct File {

@@ -14,6 +14,7 @@
 #include "analysis/incident/own_signs.h"
 #include "analysis/incident/stamp.h"
 #include "scenarios/harness/plan/derive_plan.h"
+#include "scenarios/harness/repair/help.h"
 
 namespace faultline::incident {
 namespace {
@@ -442,33 +443,51 @@ class Search {
     return {};
   }
 
+  static check::Rank rank_of(Word word) {
+    for (const check::HarmKind& kind : check::kHarmKinds)
+      if (kind.symptom == to_string(word)) return kind.rank;
+    return word == Word::kSkipped ? check::Rank::kLoss : check::Rank::kStall;
+  }
+
+  // The worst seed decides.
   void try_remedies() {
     const Match& match = *answer_.found;
     const std::string text = scenarios::to_json(match.stage.scenario);
-    const Duration waited = longest_wait(match.stage, run_seed(match.stage.scenario, match.seed));
+    Duration waited;
+    std::vector<scenarios::Toll> before;
+    for (uint64_t i = 0; i < kFirstSeeds && goes_on(); ++i) {
+      const FollowedRun run = run_seed(match.stage.scenario, match.seed + i);
+      if (i == 0) waited = longest_wait(match.stage, run);
+      before.push_back(scenarios::toll_of(run.report, match.span.ns));
+    }
     for (const check::Repair& each : candidates_of(match.story, match.stage)) {
       if (!goes_on()) return;
       Remedy remedy{.set = fmt::format("{}", fmt::join(each.sets, " & ")),
-                    .weakens_durability = each.weakens_durability};
+                    .weakens_durability = each.weakens_durability,
+                    .effect = Remedy::Effect::kPrevents,
+                    .price = each.price()};
       std::vector<scenarios::Override> sets;
       std::ranges::transform(each.sets, std::back_inserter(sets), scenarios::parse_override);
       const scenarios::ParseOutcome parsed = scenarios::parse_scenario(text, "a remedy", sets);
       if (!parsed.ok()) continue;
-      uint64_t shown = 0;
-      for (uint64_t i = 0; i < kFirstSeeds && goes_on(); ++i) {
+      for (size_t i = 0; i < before.size() && goes_on(); ++i) {
         const FollowedRun run = run_seed(parsed.scenario, match.seed + i);
         const std::vector<Observation> left =
             symptom::felt(wanted(match.story, match.stage), parsed.scenario, run);
-        shown += left.empty() ? 0 : 1;
-        if (!left.empty()) remedy.span = std::max(remedy.span, span_of(match.story, left.front()));
+        const Duration span =
+            left.empty() ? Duration{} : std::max(Duration{1}, span_of(match.story, left.front()));
+        const scenarios::Help help =
+            help_of(rank_of(match.story.word), before[i], scenarios::toll_of(run.report, span.ns));
+        const auto effect = static_cast<Remedy::Effect>(help.degree);
+        if (effect >= remedy.effect && !help.worse.empty())
+          remedy.worse = fmt::format("{}", fmt::join(help.worse, "; "));
+        remedy.effect = std::max(remedy.effect, effect);
+        remedy.span = std::max(remedy.span, span);
         const Duration waits = longest_wait(match.stage, run);
         if (waits > seconds(5) && waits > Duration{2 * waited.ns})
           remedy.waits = std::max(remedy.waits, waits);
       }
       if (!goes_on()) return;  // too few seeds for a result
-      remedy.effect = shown == 0                            ? Remedy::Effect::kPrevents
-                      : 2 * remedy.span.ns <= match.span.ns ? Remedy::Effect::kLessens
-                                                            : Remedy::Effect::kNone;
       const bool is_as_said = asked_.span && !match.contradiction.empty() &&
                               remedy.effect != Remedy::Effect::kPrevents &&
                               is_about(remedy.span, *asked_.span);

@@ -31,12 +31,14 @@ struct SeenError {
 };
 
 struct Remedy {
-  enum class Effect : uint8_t { kPrevents, kLessens, kNone };
+  enum class Effect : uint8_t { kPrevents, kLessens, kNone };  // as scenarios::Help::Degree
   std::string set;  // overrides as for `run --set`, joined by " & "
   bool weakens_durability = false;
   Effect effect = Effect::kNone;
-  Duration span;   // what remains of the symptom
-  Duration waits;  // the writer's longest silence, if the setting makes it much longer
+  Duration span;        // what remains of the symptom
+  Duration waits;       // the writer's longest silence, if the setting makes it much longer
+  std::string worse{};  // other harm that it adds
+  std::string price{};  // in other failures
 };
 
 // A story that reproduces the symptom.

@@ -363,46 +363,58 @@ std::vector<std::string> differences_of(const Sample& sample) {
 std::map<Subject, Damage> damage_of(const Sample& sample, const Failure& failure,
                                     const check::CheckReport& report, int64_t begin_ns) {
   std::map<Subject, Damage> all;
-  std::map<std::string, Subject> subjects;  // by producer
+  std::map<std::string, Blame> producers;
   for (size_t i = 0; i < sample.kinds.size(); ++i) {
     const auto subject = static_cast<Subject>(i);
     for (size_t j = 0; j < sample.producers.size(); ++j)
-      subjects[producer_name(topic_name(sample, i), j)] = subject;
+      producers[producer_name(topic_name(sample, i), j)] = {.subject = subject,
+                                                            .producer = static_cast<int>(j)};
     if (!can_exist(sample, sample.kinds[i]))
       all[subject] = {.waited_ms = kFailsAt.to_ms(),
                       .cause = "Kafka rejects a topic with more replicas than brokers"};
   }
+  const auto subject_of = [&](const std::string& client) {
+    return producers.contains(client)            ? producers[client].subject
+           : client.starts_with("transactions_") ? kTransactions
+                                                 : kGroups;
+  };
+  const auto blame = [&](const std::string& client, std::string_view key,
+                         const check::Cause& cause) {
+    all[subject_of(client)].blames.insert(
+        {std::string(key), cause.root, std::string(cause.setting), subject_of(client),
+         producers.contains(client) ? producers[client].producer : -1});
+  };
   for (const check::ClientAccount& client : report.account) {
-    if (!subjects.contains(client.name)) continue;
-    all[subjects[client.name]].acked += client.acked;
-    all[subjects[client.name]].lost += client.lost;
-    all[subjects[client.name]].unchecked += client.not_read_back;
+    Damage& damage = all[subject_of(client.name)];
+    for (const check::HarmKind& kind : check::kHarmKinds)
+      damage.harm.*kind.count += client.harm().*kind.count;
+    if (producers.contains(client.name))
+      damage.acked += client.acked;
+    else
+      damage.harm.lost = 0;  // a loss belongs to its topic, whose own producer shows it
   }
+  for (const check::HarmKind* const kind : harms_of(report))
+    for (const check::HarmCause& part : causes_of(*kind, report))
+      for (const std::string& client : part.clients) blame(client, kind->key, part.cause);
   for (const check::Stall& stall : report.stalls)
     for (const std::string& client : stall.members) {
       // If a partition is missing, its producer shows that.
       const check::Cause& cause = stall.cause();
-      if (!subjects.contains(client) && cause.kind != check::Cause::kNoCoordinator &&
+      const Subject subject = subject_of(client);
+      if (subject < 0 && cause.kind != check::Cause::kNoCoordinator &&
           cause.kind != check::Cause::kUnreachable && !sample.consumer.contains(cause.setting))
         continue;
-      Damage& damage = all[subjects.contains(client)             ? subjects[client]
-                           : client.starts_with("transactions_") ? kTransactions
-                                                                 : kGroups];
+      Damage& damage = all[subject];
       const int64_t ms = stall.length_ns / 1'000'000;
       damage.paused_ms = std::max(damage.paused_ms, ms);
+      if (!lasts_throughout(stall, failure, begin_ns) || ms <= damage.waited_ms) continue;
       // A stall of several topics describes only one of them.
-      const bool is_of_other =
-          subjects.contains(client) && !cause.topic.empty() &&
-          cause.text.starts_with(cause.topic) &&
-          cause.topic != topic_name(sample, static_cast<size_t>(subjects[client]));
-      if (lasts_throughout(stall, failure, begin_ns) && ms > damage.waited_ms)
-        damage = {damage.acked,
-                  damage.lost,
-                  ms,
-                  damage.paused_ms,
-                  is_of_other ? std::string(title_of(cause.kind)) : cause.text,
-                  std::string(cause.setting),
-                  damage.unchecked};
+      const bool is_of_other = subject >= 0 && !cause.topic.empty() &&
+                               cause.text.starts_with(cause.topic) &&
+                               cause.topic != topic_name(sample, static_cast<size_t>(subject));
+      damage.waited_ms = ms;
+      damage.cause = is_of_other ? std::string(title_of(cause.kind)) : cause.text;
+      blame(client, "", cause);
     }
   return all;
 }

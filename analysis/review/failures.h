@@ -38,16 +38,27 @@ using Subject = int;
 inline constexpr Subject kGroups = -1;
 inline constexpr Subject kTransactions = -2;
 
+// What a run has measured as the cause of a harm or wait.
+struct Blame {
+  auto operator<=>(const Blame&) const = default;
+
+  std::string harm{};  // the key of its kind; empty for a wait
+  check::CauseKind kind{};
+  std::string setting{};
+  Subject subject = 0;
+  int producer = -1;  // in Sample::producers; -1: another client
+};
+
 struct Damage {
-  bool is_weakness() const { return lost > 0 || waited_ms > 0; }
+  bool is_weakness() const { return harm.lost > 0 || waited_ms > 0; }
 
   uint64_t acked = 0;
-  uint64_t lost = 0;
+  check::Harm harm{};
   int64_t waited_ms = 0;  // only if a client waited until the failure had ended
   int64_t paused_ms = 0;  // the longest stall
-  std::string cause{};
-  std::string setting{};   // the one that decided how long it lasted
-  uint64_t unchecked = 0;  // acknowledged records that could not be read back
+  std::string cause{};    // of that wait
+  std::set<Blame> blames{};
+  bool has_note = false;  // a finding names the setting behind a harm that is no weakness
 };
 
 // The first is kNone. Of equal nodes and racks, only one fails.

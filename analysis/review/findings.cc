@@ -10,6 +10,7 @@
 #include "analysis/deployment/identity.h"
 #include "analysis/deployment/read/signs.h"
 #include "analysis/deployment/read/sources.h"
+#include "scenarios/harness/schema/description.h"
 
 namespace faultline::review {
 
@@ -18,7 +19,8 @@ namespace {
 using deployment::Acceptance;
 
 bool is_of_clients(const Finding& finding) {
-  return finding.repair.id == "acks" || finding.repair.id == "request.timeout.ms";
+  return metadata::find_config(client_config_defs(scenarios::ClientType::kProducer),
+                               finding.repair.id) != nullptr;
 }
 
 std::string spot_of(const Value& value) { return value.key + " " + value.place(); }

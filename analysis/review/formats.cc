@@ -62,7 +62,8 @@ Json finding_json(const Review& review, const Finding& finding) {
                {"topic", topics.empty() ? Json() : Json(topics[0])},
                {"topics", finding.topics},
                {"failure", review.trial_of(finding).failure.id()},
-               {"lost", damage.lost},
+               {"lost", damage.harm.lost},
+               {"harm", Json::parse(harm_json(damage.harm))},
                {"acked", damage.acked},
                {"waited_ms", damage.waited_ms},
                {"repair", or_null(finding.repair.text)},
@@ -84,8 +85,8 @@ Json finding_json(const Review& review, const Finding& finding) {
 // It has the fields of any finding.
 Json difference_json(const Difference& difference) {
   Json json = value_json(difference.at);
-  for (const char* key :
-       {"number", "cluster", "kafka_setting", "failure", "repair", "reason", "if_live", "value"})
+  for (const char* key : {"number", "cluster", "kafka_setting", "failure", "repair", "reason",
+                          "if_live", "value", "harm"})
     json[key] = nullptr;
   json.update({{"id", difference.id},
                {"text", difference.text},

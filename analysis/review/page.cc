@@ -38,17 +38,21 @@ std::string cell_html(const Trial& trial, Subject subject, size_t chart) {
   const bool is_judged =
       subject >= 0 || trial.failure.is_outage() || trial.failure.kind == Failure::kNone;
   if (!trial.error.empty() || !is_judged) return "<td><span>not tested</span>";
-  std::string text = damage.lost > 0 ? fmt::format("{} of {} lost", damage.lost, damage.acked)
-                     : damage.waited_ms > 0 ? "none lost"
-                                            : "survives";
+  std::string text = damage.harm.lost > 0
+                         ? fmt::format("{} of {} lost", damage.harm.lost, damage.acked)
+                     : damage.waited_ms > 0 || damage.has_note ? "none lost"
+                                                               : "survives";
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (damage.has_note && damage.harm.*kind.count > 0 && kind.count != &check::Harm::lost)
+      text += fmt::format(", {} {}", damage.harm.*kind.count, kind.limit.outcome);
   if (damage.waited_ms > 0 || damage.paused_ms > 0)
     text += (damage.waited_ms > 0 ? ", stops for " : ", pauses for ") +
             check::length_text(std::max(damage.waited_ms, damage.paused_ms) * 1'000'000);
   if (damage.waited_ms > 0 && trial.failure.kind == Failure::kNone) text = "does not work";
   return fmt::format(R"(<td><a class="{}" href="#chart-{}">{}</a>)",
-                     damage.lost > 0        ? "lost"
-                     : damage.waited_ms > 0 ? "waits"
-                                            : "",
+                     damage.harm.lost > 0                      ? "lost"
+                     : damage.waited_ms > 0 || damage.has_note ? "waits"
+                                                               : "",
                      chart, text);
 }
 

@@ -2,6 +2,7 @@
 #include "analysis/review/player.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/explain/report/charts.h"
 #include "analysis/search/pool.h"
@@ -13,7 +14,36 @@ namespace faultline::review {
 
 namespace {
 
-// Returns a JSON list: the error, the chart, and a list for each damage.
+std::string damage_json(Subject subject, const Damage& damage) {
+  std::vector<std::string> blames;
+  for (const Blame& each : damage.blames)
+    blames.push_back(fmt::format(R"({{"harm":"{}","kind":{},"setting":"{}","producer":{}}})",
+                                 each.harm, static_cast<int>(each.kind), each.setting,
+                                 each.producer));
+  return fmt::format(
+      R"({{"subject":{},"acked":{},"harm":{},"waited_ms":{},"paused_ms":{},"cause":{},"blames":[{}]}})",
+      subject, damage.acked, harm_json(damage.harm), damage.waited_ms, damage.paused_ms,
+      scenarios::json_quoted(damage.cause), fmt::join(blames, ","));
+}
+
+void take_damage(const scenarios::JsonValue& json, Trial& trial) {
+  const auto subject = static_cast<Subject>(json.find("subject")->value.integer);
+  Damage& damage =
+      trial.damage[subject] = {.acked = static_cast<uint64_t>(json.find("acked")->value.integer),
+                               .waited_ms = json.find("waited_ms")->value.integer,
+                               .paused_ms = json.find("paused_ms")->value.integer,
+                               .cause = json.find("cause")->value.text};
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    damage.harm.*kind.count =
+        static_cast<uint64_t>(json.find("harm")->value.find(kind.key)->value.integer);
+  for (const scenarios::JsonValue& each : json.find("blames")->value.items)
+    damage.blames.insert({each.find("harm")->value.text,
+                          static_cast<check::CauseKind>(each.find("kind")->value.integer),
+                          each.find("setting")->value.text, subject,
+                          static_cast<int>(each.find("producer")->value.integer)});
+}
+
+// Returns a JSON list: the error, the chart, and each damage.
 std::string run_trial(const Sample& sample, const Trial& trial) {
   using scenarios::json_quoted;
   const scenarios::ParseOutcome parsed = scenarios::parse_scenario(trial.scenario, "scenario");
@@ -25,9 +55,7 @@ std::string run_trial(const Sample& sample, const Trial& trial) {
   bool is_weak = false;
   for (const auto& [subject, each] :
        damage_of(sample, trial.failure, result.report, result.begin.ns)) {
-    list += fmt::format(",[{},{},{},{},{},{},{},{}]", subject, each.acked, each.lost,
-                        each.waited_ms, each.paused_ms, json_quoted(each.cause),
-                        json_quoted(each.setting), each.unchecked);
+    list += "," + damage_json(subject, each);
     is_weak |= each.is_weakness();
   }
   return fmt::format("[{},{}{}]", json_quoted(is_weak ? "" : result.stopped_because),
@@ -42,16 +70,7 @@ void take_result(const Result<std::string>& played, Trial& trial) {
   const std::vector<scenarios::JsonValue> items = scenarios::parse_json(*played).root.items;
   trial.error = items[0].text;
   trial.chart = items[1].text;
-  for (const scenarios::JsonValue& item : std::span(items).subspan(2)) {
-    const std::vector<scenarios::JsonValue>& at = item.items;
-    trial.damage[static_cast<Subject>(at[0].integer)] = {static_cast<uint64_t>(at[1].integer),
-                                                         static_cast<uint64_t>(at[2].integer),
-                                                         at[3].integer,
-                                                         at[4].integer,
-                                                         at[5].text,
-                                                         at[6].text,
-                                                         static_cast<uint64_t>(at[7].integer)};
-  }
+  for (const scenarios::JsonValue& item : std::span(items).subspan(2)) take_damage(item, trial);
 }
 
 }  // namespace

@@ -9,12 +9,13 @@
 #include <fmt/ranges.h>
 
 #include "scenarios/harness/repair/remedies.h"
+#include "scenarios/harness/schema/description.h"
 
 namespace faultline::review {
 
 namespace {
 
-using check::Cause;
+using scenarios::Change;
 
 constexpr const char* kMinInSync = "min.insync.replicas";
 constexpr const char* kOffsetCopies = "offsets.topic.replication.factor";
@@ -166,22 +167,20 @@ class Candidates {
     }));
   }
 
-  // Never below 2: with a single copy, the next failure loses records.
   void of_min_in_sync(const char* name, const std::function<Settings&(Sample&)>& settings) {
     Sample copy = sample_;
-    if (settings(copy).contains(name) && std::stoi(settings(copy)[name].text) > 2)
-      change(name, "2", settings);
+    if (settings(copy).contains(name) &&
+        std::stoi(settings(copy)[name].text) > scenarios::kInSyncMin)
+      change(name, std::to_string(scenarios::kInSyncMin), settings);
   }
 
-  // Adds each setting that the table of remedies changes by itself for this cause, if `owner` has
-  // it. A review takes back what the files have changed, so it lowers a timeout to its default.
-  void of_cause(check::Cause::Kind kind, std::string_view setting,
-                const std::function<Settings&(Sample&)>& owner) {
-    for (const scenarios::Remedy* const remedy : scenarios::remedies_for(kind, setting))
-      if (const scenarios::Change& first = remedy->changes.front();
-          first.setting == setting && first.move != scenarios::Change::kRaise &&
-          !remedy->weakens_durability)
-        return change(std::string(setting), std::string(first.text), owner);
+  // Adds the settings that the table of remedies changes for these causes.
+  void of_causes(const std::set<Blame>& blames) {
+    for (const Blame& blame : blames)
+      for (const scenarios::Remedy* const remedy :
+           scenarios::remedies_for(blame.kind, blame.setting))
+        for (const Change& each : remedy->changes)
+          if (each.move != Change::kShape && !each.is_companion) of_change(each, blame);
   }
 
   // An empty text removes the setting.
@@ -240,6 +239,46 @@ class Candidates {
   std::vector<Repair> all;
 
  private:
+  void of_change(const Change& step, const Blame& blame) {
+    using scenarios::ClientType;
+    const auto index = static_cast<size_t>(blame.subject);
+    if (step.owner == Change::kTopics && blame.subject >= 0 &&
+        sample_.kinds[index].config.contains(step.setting))
+      return take_back(step, metadata::topic_config_defs(),
+                       [=](Sample& each) -> Settings& { return each.kinds[index].config; });
+    if (step.owner == Change::kCluster || step.owner == Change::kTopics)
+      return take_back(step, metadata::broker_config_defs(),
+                       [](Sample& each) -> Settings& { return each.settings; });
+    take_back(step, client_config_defs(ClientType::kConsumer),
+              [](Sample& each) -> Settings& { return each.consumer; });
+    // The run names only the producer that has lost records by chance, or has waited longest.
+    const bool is_of_all = blame.harm.empty() || blame.harm == "lost";
+    for (size_t i = 0; i < sample_.producers.size(); ++i)
+      if (is_of_all || std::cmp_equal(i, blame.producer) ||
+          (blame.subject == kTransactions && sample_.producers[i].contains("transactional.id")))
+        take_back(step, client_config_defs(ClientType::kProducer),
+                  [=](Sample& each) -> Settings& { return each.producers[i]; });
+  }
+
+  // A review only takes back what the files have changed. So it restores Kafka's default, if that
+  // lies in the direction of the remedy.
+  void take_back(const Change& step, std::span<const metadata::ConfigDef> defs,
+                 const std::function<Settings&(Sample&)>& owner) {
+    const Settings& settings = owner(sample_);
+    const std::string name(step.setting);
+    const metadata::ConfigDef* const def = metadata::find_config(defs, name);
+    if (def == nullptr || !def->default_value || !settings.contains(name) ||
+        !taken_.emplace(&settings.at(name), step.move).second)
+      return;
+    if (step.move == Change::kSet) {
+      if (step.text == def->default_value) change(name, std::string(step.text), owner);
+      return;
+    }
+    const int64_t now = metadata::config_integer(*def, settings.at(name).text);
+    const int64_t usual = metadata::config_integer(*def, *def->default_value);
+    if (step.move == Change::kLower ? usual < now : usual > now) change(name, "", owner);
+  }
+
   // The sample has only one of the topics or clients that have this value.
   std::vector<Value> with_equals(const std::string& name, const Value& value) const {
     std::vector<Value> values{value};
@@ -290,8 +329,9 @@ class Candidates {
   }
 
   const Deployment& deployment_;
-  const Sample& sample_;
+  Sample sample_;  // it does not change
   const int brokers_;
+  std::set<std::pair<const Value*, Change::Move>> taken_;
 };
 
 }  // namespace
@@ -328,15 +368,13 @@ void quote_as_written(const Repair& to_start, int brokers, Repair& later) {
 }
 
 std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& sample,
-                                const std::map<Subject, std::set<std::string>>& harmed) {
+                                const Harmed& harmed) {
   Candidates candidates(deployment, sample);
   const auto of_brokers = [](Sample& each) -> Settings& { return each.settings; };
   const bool is_single = sample.count(&Node::is_broker) == 1;
-  std::set<std::string> named;
   if (is_single) candidates.of_single_broker();
   candidates.of_racks();
-  for (const auto& [subject, settings] : harmed) {
-    named.insert(settings.begin(), settings.end());
+  for (const Subject subject : harmed.subjects) {
     if (subject < 0) continue;
     const auto index = static_cast<size_t>(subject);
     if (!is_single) candidates.of_replicas(index);
@@ -351,35 +389,26 @@ std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& samp
   }
   for (const char* name : {kMinInSync, kStateMinInSync})
     candidates.of_min_in_sync(name, of_brokers);
-  for (const char* name : {"broker.session.timeout.ms", "replica.lag.time.max.ms"})
-    if (named.contains(name)) candidates.of_cause(Cause::kFailover, name, of_brokers);
-  const char* const timeout = "request.timeout.ms";
-  if (named.contains(timeout))
-    candidates.of_cause(Cause::kClientWaits, timeout,
-                        [](Sample& each) -> Settings& { return each.consumer; });
-  for (size_t i = 0; i < sample.producers.size(); ++i) {
-    const auto of_producer = [=](Sample& each) -> Settings& { return each.producers[i]; };
-    candidates.of_cause(Cause::kLeaderOnly, "acks", of_producer);
-    if (named.contains(timeout)) candidates.of_cause(Cause::kClientWaits, timeout, of_producer);
-  }
+  candidates.of_causes(harmed.blames);
   candidates.of_storage();
   return candidates.all;
 }
 
 std::vector<Repair> repairs_for_two_steps(const Deployment& deployment, const Sample& sample,
-                                          const std::set<Subject>& harmed) {
+                                          const Harmed& harmed) {
   Candidates candidates(deployment, sample);
-  const char* const unclean = "unclean.leader.election.enable";
-  for (size_t i = 0; i < sample.producers.size(); ++i)
-    candidates.of_cause(Cause::kLeaderOnly, "acks",
-                        [=](Sample& each) -> Settings& { return each.producers[i]; });
-  for (const Subject subject : harmed) {
-    const auto index = static_cast<size_t>(subject);
-    candidates.of_second_copy(index);
-    candidates.of_cause(Cause::kUncleanElection, unclean, [=](Sample& each) -> Settings& {
-      return each.kinds[index].config.contains(unclean) ? each.kinds[index].config : each.settings;
-    });
-  }
+  for (const Subject subject : harmed.subjects)
+    candidates.of_second_copy(static_cast<size_t>(subject));
+  candidates.of_causes(harmed.blames);
+  return candidates.all;
+}
+
+std::vector<Repair> repairs_for_notes(const Deployment& deployment, const Sample& sample,
+                                      const Harmed& harmed) {
+  Candidates candidates(deployment, sample);
+  candidates.of_causes(harmed.blames);
+  std::erase_if(candidates.all,
+                [](const Repair& each) { return !each.causes[0].default_of.empty(); });
   return candidates.all;
 }
 

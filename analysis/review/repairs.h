@@ -28,13 +28,20 @@ struct Repair {
 std::vector<Repair> repairs_to_start(const Deployment& deployment, const Sample& sample);
 // Gives the causes of a later repair the values of the files, where a repair to start changed them.
 void quote_as_written(const Repair& to_start, int brokers, Repair& later);
-// `harmed` has the settings that stalls have named, by subject. Where two repairs prevent the same
-// damage, the later one is preferred.
-std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& sample,
-                                const std::map<Subject, std::set<std::string>>& harmed);
 
+// What some failures have harmed, and why.
+struct Harmed {
+  std::set<Subject> subjects{};
+  std::set<Blame> blames{};
+};
+// If two repairs prevent the same damage, the later one is preferred.
+std::vector<Repair> repairs_for(const Deployment& deployment, const Sample& sample,
+                                const Harmed& harmed);
 // For the topics that lose records in a failure of two steps.
 std::vector<Repair> repairs_for_two_steps(const Deployment& deployment, const Sample& sample,
-                                          const std::set<Subject>& harmed);
+                                          const Harmed& harmed);
+// For harm that is no weakness. They change only settings that the files contain.
+std::vector<Repair> repairs_for_notes(const Deployment& deployment, const Sample& sample,
+                                      const Harmed& harmed);
 
 }  // namespace faultline::review

@@ -7,14 +7,24 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/harness/repair/help.h"
+
 namespace faultline::review {
 
 namespace {
 
 using Harms = std::vector<Harm>;
 
-bool shows(const Trial& trial, const Harm& harm) {
-  return harm.is_wait ? trial.of(harm.subject).waited_ms > 0 : trial.of(harm.subject).lost > 0;
+// Each weakness gets its own finding, so other harm counts only against the repair of a note.
+scenarios::Toll toll_in(const Trial& trial, const Harm& harm) {
+  const Damage damage = trial.of(harm.subject);
+  return {.target =
+              harm.is_wait ? damage.waited_ms : static_cast<int64_t>(damage.harm.*harm.kind->count),
+          .harm = harm.is_weakness() ? check::Harm{} : damage.harm};
+}
+
+check::Rank rank_of(const Harm& harm) {
+  return harm.is_wait ? check::Rank::kStall : harm.kind->rank;
 }
 
 Sample repaired(Sample sample, const std::vector<Repair>& repairs) {
@@ -43,40 +53,80 @@ class Inquest {
       return has_two_steps(each) && sample_.kinds[static_cast<size_t>(each.subject)].replicas > 1;
     });
     std::erase_if(harms, has_two_steps);
-    std::map<Subject, std::set<std::string>> harmed;
-    for (const Harm& harm : harms)
-      harmed[harm.subject].insert(review_.trials[harm.trial].of(harm.subject).setting);
-    explain(harms, repairs_for(review_.deployment, sample_, harmed));
+    explain(harms, candidates(harms, repairs_for));
     if (is_invented(sample_.producers.back()))
       for (Finding& finding : review_.findings)
         if (std::ranges::count(finding.harms, kTransactions, &Harm::subject) ==
             std::ssize(finding.harms))
           finding.level = Finding::kWarning;
-    warn(remaining(later, {}));
+    add_avoidable(remaining(later, {}), repairs_for_two_steps, Finding::kWarning);
+    add_notes();
     for (const Finding& first : std::span(review_.findings).first(to_start))
       for (Finding& finding : std::span(review_.findings).subspan(to_start))
         quote_as_written(first.repair, review_.sample.count(&Node::is_broker), finding.repair);
   }
 
  private:
-  // A loss that no setting avoids is no finding.
-  void warn(const Harms& harms) {
-    std::set<Subject> harmed;
-    for (const Harm& harm : harms) harmed.insert(harm.subject);
-    std::vector<Finding>& findings = review_.findings;
-    const size_t first = findings.size();
-    explain(harms, repairs_for_two_steps(review_.deployment, sample_, harmed));
-    if (findings.size() > first && findings.back().repair.text.empty()) findings.pop_back();
-    for (Finding& finding : std::span(findings).subspan(first)) finding.level = Finding::kWarning;
+  using Source = std::vector<Repair> (*)(const Deployment&, const Sample&, const Harmed&);
+
+  // One cause may hide another, which shows only in the runs with the first repairs.
+  std::vector<Repair> candidates(const Harms& harms, Source source) {
+    Harmed harmed;
+    std::vector<Repair> repairs;
+    for (size_t known = SIZE_MAX; known != harmed.blames.size();) {
+      known = harmed.blames.size();
+      const std::map<size_t, Trial> trials = replay(harms, repairs);
+      for (const Harm& harm : harms) {
+        harmed.subjects.insert(harm.subject);
+        const Damage damage = trials.at(harm.trial).of(harm.subject);
+        for (const Blame& each : damage.blames)
+          if (harm.is_weakness() == (each.harm.empty() || each.harm == "lost"))
+            harmed.blames.insert(each);
+      }
+      repairs = source(review_.deployment, sample_, harmed);
+    }
+    return repairs;
   }
 
+  // Harm that no setting avoids is no finding.
+  void add_avoidable(const Harms& harms, Source source, Finding::Level level) {
+    std::vector<Finding>& findings = review_.findings;
+    const size_t first = findings.size();
+    explain(harms, candidates(harms, source));
+    if (findings.size() > first && findings.back().repair.text.empty()) findings.pop_back();
+    for (Finding& finding : std::span(findings).subspan(first)) finding.level = level;
+  }
+
+  void add_notes() {
+    // Harm without a candidate costs no further run.
+    std::erase_if(others_, [&](const Harm& harm) {
+      Harmed own{.blames = review_.trials[harm.trial].of(harm.subject).blames};
+      std::erase_if(own.blames, [&](const Blame& each) { return each.harm != harm.kind->key; });
+      return repairs_for_notes(review_.deployment, sample_, own).empty();
+    });
+    std::ranges::stable_sort(others_, {}, rank_of);
+    const std::map<size_t, Trial> trials = replay(others_, {});
+    std::erase_if(others_, [&](const Harm& each) {
+      return toll_in(trials.at(each.trial), each).target == 0;
+    });
+    add_avoidable(others_, repairs_for_notes, Finding::kNote);
+    for (const Finding& finding : review_.findings)
+      for (const Harm& harm : finding.harms)
+        if (!harm.is_weakness()) review_.trials[harm.trial].damage[harm.subject].has_note = true;
+  }
+
+  // Returns the weaknesses, and keeps the other harm.
   Harms play(const std::vector<Failure>& failures) {
     Harms harms;
     for (Trial& trial : player_.play(sample_, failures)) {
-      for (const Subject subject : review_.subjects())
-        for (const bool is_wait : {false, true})
-          if (const Harm harm{is_wait, review_.trials.size(), subject}; shows(trial, harm))
-            harms.push_back(harm);
+      const auto add = [&](const Harm& harm) {
+        if (toll_in(trial, harm).target > 0) (harm.is_weakness() ? harms : others_).push_back(harm);
+      };
+      for (const Subject subject : review_.subjects()) {
+        add({true, review_.trials.size(), subject});
+        for (const check::HarmKind& kind : check::kHarmKinds)
+          add({false, review_.trials.size(), subject, &kind});
+      }
       review_.trials.push_back(std::move(trial));
     }
     std::ranges::sort(harms, {}, [](const Harm& each) {
@@ -85,16 +135,25 @@ class Inquest {
     return harms;
   }
 
-  // Returns the harms that these repairs do not prevent.
-  Harms remaining(Harms harms, const std::vector<Repair>& repairs) {
-    std::map<size_t, size_t> places;
+  // Simulates the failures of these harms with repairs. Returns the runs by Harm::trial.
+  std::map<size_t, Trial> replay(const Harms& harms, const std::vector<Repair>& repairs) {
+    std::map<size_t, Trial> trials;
     std::vector<Failure> failures;
-    for (const Harm& harm : harms)
-      if (places.try_emplace(harm.trial, failures.size()).second)
-        failures.push_back(review_.trials[harm.trial].failure);
-    const std::vector<Trial> trials = player_.play(repaired(sample_, repairs), failures);
+    for (const Harm& harm : harms) trials.try_emplace(harm.trial);
+    for (const auto& [index, trial] : trials) failures.push_back(review_.trials[index].failure);
+    std::ranges::move(player_.play(repaired(sample_, repairs), failures),
+                      std::views::values(trials).begin());
+    return trials;
+  }
+
+  // Returns the harms that these repairs do not remove.
+  Harms remaining(Harms harms, const std::vector<Repair>& repairs) {
+    const std::map<size_t, Trial> trials = replay(harms, repairs);
     std::erase_if(harms, [&](const Harm& harm) {
-      return trials[places[harm.trial]].error.empty() && !shows(trials[places[harm.trial]], harm);
+      const Trial& after = trials.at(harm.trial);
+      return after.error.empty() &&
+             help_of(rank_of(harm), toll_in(review_.trials[harm.trial], harm), toll_in(after, harm))
+                     .degree == scenarios::Help::kRemoves;
     });
     return harms;
   }
@@ -132,6 +191,7 @@ class Inquest {
   Review& review_;
   Player& player_;
   Sample sample_;  // with the repairs so far
+  Harms others_;   // that are no weakness
 };
 
 void note_limits(const Sample& sample, Deployment& deployment) {

@@ -11,10 +11,12 @@ namespace faultline::review {
 
 struct Harm {
   auto operator<=>(const Harm&) const = default;
+  bool is_weakness() const { return is_wait || kind->count == &check::Harm::lost; }
 
   bool is_wait = false;  // losses come first
   size_t trial = 0;
   Subject subject = 0;
+  const check::HarmKind* kind = &check::kind_of(&check::Harm::lost);  // unless it is a wait
 };
 
 // What an alert rule does during a failure.

@@ -101,13 +101,18 @@ std::string harm_text(const Review& review, const Finding& finding) {
   const std::string name = name_in(review, finding);
   const Failure& failure = review.trial_of(finding).failure;
   const std::string waiting = harm.subject < 0 ? name : "writes to " + name;
+  if (!harm.is_weakness())
+    return fmt::format("If {}, {} {} {}.", failure.text(), name,
+                       harm.subject < 0 || name.contains(" and ") ? "have" : "has",
+                       harm.kind->text(report::grouped(damage.harm.*harm.kind->count)));
   if (!harm.is_wait)
-    return fmt::format("If {}, {} {} acknowledged records: {} of {}{}.", failure.text(), name,
-                       name.contains(" and ") ? "lose" : "loses", report::grouped(damage.lost),
-                       report::grouped(damage.acked),
-                       damage.unchecked == 0 ? ""
-                                             : ", and " + report::grouped(damage.unchecked) +
-                                                   " more cannot be read back");
+    return fmt::format(
+        "If {}, {} {} acknowledged records: {} of {}{}.", failure.text(), name,
+        name.contains(" and ") ? "lose" : "loses", report::grouped(damage.harm.lost),
+        report::grouped(damage.acked),
+        damage.harm.not_read_back == 0
+            ? ""
+            : ", and " + report::grouped(damage.harm.not_read_back) + " more cannot be read back");
   if (failure.kind == Failure::kRollout)
     return fmt::format("If {}, {} stop until a node returns: {}.", failure.text(), waiting,
                        check::length_text(damage.waited_ms * 1'000'000));
@@ -250,23 +255,26 @@ Lines details_of(const Review& review, const Finding& finding) {
   if (worst.is_wait && !review.damage_of(finding).cause.empty())
     lines.emplace_back("seen", review.damage_of(finding).cause);
   if (!finding.alarms.empty()) lines.emplace_back("alerts", alarms_line(finding.alarms));
+  std::map<std::pair<bool, const check::HarmKind*>, std::vector<std::string>> failures;
+  for (const Harm& harm : finding.harms)
+    if (harm.trial != worst.trial || harm.is_wait != worst.is_wait || harm.kind != worst.kind)
+      add_once(failures[{harm.is_wait, harm.kind}], review.trials[harm.trial].failure.text());
   std::vector<std::string> also;
-  for (const bool is_wait : {false, true}) {
-    std::vector<std::string> failures;
-    for (const Harm& harm : finding.harms)
-      if (harm.is_wait == is_wait && (harm.trial != worst.trial || is_wait != worst.is_wait))
-        add_once(failures, review.trials[harm.trial].failure.text());
-    if (!failures.empty())
-      also.push_back(fmt::format("{} if {}", is_wait ? "clients wait" : "records are lost",
-                                 fmt::join(failures, ", or ")));
-  }
+  for (const auto& [harm, texts] : failures)
+    also.push_back(fmt::format(
+        "{} if {}",
+        harm.first ? "clients wait"
+                   : fmt::format("{}s are {}", harm.second->noun, harm.second->limit.outcome),
+        fmt::join(texts, ", or ")));
   if (!also.empty()) lines.emplace_back("also", fmt::format("{}", fmt::join(also, "; ")));
   const std::string topics = check::list_text({finding.topics.begin(), finding.topics.end()});
   if (!finding.topics.empty() && topics != name_in(review, finding) && !review.is_rollout)
     lines.emplace_back("topics", topics);
-  const char* const outcome = worst.trial == 0 ? "then they work"
-                              : worst.is_wait  ? "clients then continue during the same failure"
-                                               : "the same failure then loses none";
+  const char* const outcome = !worst.is_weakness()
+                                  ? "the same failure then does not cause this harm"
+                              : worst.trial == 0 ? "then they work"
+                              : worst.is_wait    ? "clients then continue during the same failure"
+                                                 : "the same failure then loses none";
   lines.emplace_back("repair", repair.text.empty() ? "none is known"
                                : review.is_rollout
                                    ? repair.text
@@ -292,7 +300,7 @@ std::vector<std::string> survivors_of(const Review& review) {
          subject < 0 ? service : review.sample.kinds[static_cast<size_t>(subject)].topics) {
       std::set<std::string_view>& own = failed[name];
       for (const Trial& trial : review.trials)
-        if (trial.of(subject).is_weakness() || !trial.error.empty() ||
+        if (trial.of(subject).is_weakness() || trial.of(subject).has_note || !trial.error.empty() ||
             review.trials[0].of(subject).is_weakness() ||
             (subject < 0 && !trial.failure.is_outage()))
           own.insert(trial.failure.id());

@@ -55,7 +55,9 @@ constexpr auto with_harm(const auto& measures) {
   std::array<Measure, sizeof measures / sizeof(Measure) + std::size(kReleasedHarm) + kMore> all{};
   auto next = std::ranges::copy(kReleasedHarm, std::ranges::copy(measures, all.begin()).out).out;
   for (const check::HarmKind& kind : check::kHarmKinds)
-    if (needs_measure(kind)) *next++ = {.name = kind.figure};
+    if (needs_measure(kind))
+      *next++ = {.name = kind.figure,
+                 .title = kind.count == &check::Harm::never_processed ? kind.symptom : ""};
   return all;
 }
 constexpr auto kOfProducer = with_harm(kProducer);

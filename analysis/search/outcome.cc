@@ -50,6 +50,10 @@ Outcome read(const Json& json) {
   if (json.contains("harm"))
     for (const check::HarmKind& kind : check::kHarmKinds)
       outcome.harm.*kind.count = json.at("harm").value(std::string(kind.key), uint64_t{0});
+  outcome.backlog = json.value("backlog", uint64_t{0});
+  if (json.contains("harm_causes"))
+    for (const auto& [key, each] : json.at("harm_causes").items())
+      outcome.harm_causes[key] = {each.value("because", ""), each.value("has_repairs", false)};
   outcome.catch_up_ns = json.value("catch_up_ns", int64_t{0});
   outcome.remarks = json.value("remarks", std::set<std::string>{});
   outcome.episodes = json.value("episodes", uint64_t{0});
@@ -99,6 +103,9 @@ std::string to_json(const Outcome& outcome) {
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (outcome.harm.*kind.count > 0)
       json["harm"][std::string(kind.key)] = outcome.harm.*kind.count;
+  put(json, "backlog", outcome.backlog);
+  for (const auto& [key, each] : outcome.harm_causes)
+    json["harm_causes"][key] = {{"because", each.because}, {"has_repairs", each.has_repairs}};
   if (outcome.catch_up_ns > 0) json["catch_up_ns"] = outcome.catch_up_ns;
   put(json, "remarks", outcome.remarks);
   put(json, "episodes", outcome.episodes);

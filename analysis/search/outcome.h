@@ -69,7 +69,9 @@ struct Outcome {
   std::set<std::string> releases;
   std::string paused;
   check::Harm harm;
-  std::set<std::string> remarks;  // see report::remarks_of()
+  uint64_t backlog = 0;                                    // see check::backlog_of()
+  std::map<std::string, report::HarmSummary> harm_causes;  // by the key of a kind
+  std::set<std::string> remarks;                           // see report::remarks_of()
 
   bool is_failure() const { return !is_expected || !crash.empty() || diverged; }
   // Compares what must not depend on processes, machines and time.

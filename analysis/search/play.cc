@@ -220,6 +220,8 @@ Played play(const scenarios::Scenario& scenario, uint64_t seed, const PlayOption
   outcome.episodes = result.episodes.size();
   outcome.stalls = report::summary_of(result.report.stalls);
   outcome.harm = result.report.harm();
+  outcome.backlog = backlog_of(result.report);
+  outcome.harm_causes = report::summaries_of(result.report);
   if (const check::Load& load = result.report.load;
       load.measured_from_ns >= 0 && !load.catch_ups.empty())
     outcome.catch_up_ns = load.catch_ups.front().length_ns;

@@ -68,7 +68,7 @@ std::string test_case(const Results& results, const Outcome& outcome) {
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (const uint64_t count = outcome.harm.*kind.count; count > 0)
       harm += fmt::format("{}{} {}", harm.empty() ? "" : "\n", check::title_of(kind.label),
-                          kind.text(std::to_string(count)));
+                          kind.text(std::to_string(count), std::to_string(outcome.backlog)));
   if (!outcome.is_failure() && outcome.why_unknown.empty() && harm.empty()) return text + "/>\n";
   text += ">\n";
   if (outcome.is_failure()) {

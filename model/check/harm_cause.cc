@@ -31,6 +31,15 @@ constexpr Rejection kRejections[] = {
     {"NETWORK_EXCEPTION", Cause::kExpired, "retries"},
 };
 
+// Returns the stall in which a consumer has ended, or null.
+const Stall* last_read_stall(const ClientAccount& client, const CheckReport& report) {
+  const auto last = std::ranges::find_if(report.stalls, [&](const Stall& each) {
+    return each.activity == Activity::kReads && each.is_endless &&
+           each.members.contains(client.name);
+  });
+  return last == report.stalls.end() ? nullptr : &*last;
+}
+
 // Divides the harm of one kind that one client has had.
 class Division {
  public:
@@ -80,11 +89,12 @@ class Division {
   }
 
   // Explains at most `count` of what is left.
-  void add(Cause cause, uint64_t count = UINT64_MAX, std::set<std::string> topics = {}) {
+  void add(Cause cause, uint64_t count = UINT64_MAX, std::set<std::string> topics = {},
+           bool is_backlog = false) {
     count = std::min(count, rest_);
     rest_ -= count;
     if (cause.subject.empty()) cause.subject = client_.name;
-    add_cause({std::move(cause), count, {client_.name}, std::move(topics)}, all_);
+    add_cause({std::move(cause), count, {client_.name}, std::move(topics), is_backlog}, all_);
   }
 
   // Returns the cause of the client's longest such stall, which is unexplained if there is none.
@@ -258,17 +268,19 @@ class Division {
          "the share group gave them up after group.share.delivery.count.limit deliveries",
          "group.share.delivery.count.limit"},
         balance.unfinished[Balance::kGivenUp], topics);
-    const auto is_last = [&](const Stall& each) {
-      return each.activity == Activity::kReads && each.is_endless &&
-             each.members.contains(client_.name);
-    };
-    if (const auto last = std::ranges::find_if(report_.stalls, is_last);
-        last != report_.stalls.end())
-      add(with_text(last->cause(), fmt::format("the reads were still behind at the end: {}",
-                                               title_of(last->cause().kind))),
-          rest_, topics);
+    const Stall* const last = last_read_stall(client_, report_);
+    const bool is_backlog = backlog_of(client_, report_) > 0;
+    const char* const trend = !is_backlog ? ""
+                              : has_growing_backlog(client_, report_)
+                                  ? ", and the backlog was growing until the writes ended"
+                                  : ", but the backlog was shrinking";
+    if (last != nullptr)
+      add(with_text(last->cause(), fmt::format("the reads were still behind at the end{}: {}",
+                                               trend, title_of(last->cause().kind))),
+          rest_, topics, is_backlog);
     else if (report_.property("Sg4") == nullptr)
-      add({.text = "the consumer had not finished them at the end"});
+      add({.text = fmt::format("the consumer had not finished them at the end{}", trend)}, rest_,
+          {}, is_backlog);
   }
 
   Cause of_rereads() const {
@@ -310,6 +322,33 @@ void add_cause(HarmCause part, HarmCauses& all) {
   known->count += part.count;
   known->clients.merge(part.clients);
   known->topics.merge(part.topics);
+}
+
+uint64_t backlog_of(const ClientAccount& client, const CheckReport& report) {
+  constexpr Cause::Kind kPassing[] = {Cause::kSlowReader, Cause::kBottleneck, Cause::kRoundTrips,
+                                      Cause::kDeadMember, Cause::kRebalance};
+  const uint64_t behind = client.balance.unfinished[Balance::kBehind];
+  if (behind == 0 || client.recovery.state == Recovery::kNever || !client.ended_with.empty())
+    return 0;
+  const Stall* const last = last_read_stall(client, report);
+  if (last == nullptr) return report.property("Sg4") == nullptr ? behind : 0;
+  const bool goes_on = last->is_backlog || std::ranges::count(kPassing, last->cause().kind) > 0;
+  return goes_on && last->stuck.empty() ? behind : 0;
+}
+
+uint64_t backlog_of(const CheckReport& report) {
+  uint64_t sum = 0;
+  for (const ClientAccount& client : report.account) sum += backlog_of(client, report);
+  return sum;
+}
+
+bool has_growing_backlog(const ClientAccount& client, const CheckReport& report) {
+  if (backlog_of(client, report) == 0) return false;
+  int64_t growth = 0;
+  for (const ClientAccount& each : report.account)
+    if (&each == &client || (!each.group.empty() && each.group == client.group))
+      growth += each.balance.last_growth;
+  return growth >= 0;
 }
 
 HarmCauses causes_of(const HarmKind& kind, const CheckReport& report) {

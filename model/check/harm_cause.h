@@ -16,6 +16,7 @@ struct HarmCause {
   uint64_t count = 0;
   std::set<std::string> clients{};  // that were harmed
   std::set<std::string> topics{};   // empty if they are unknown
+  bool is_backlog = false;          // the records are only late
 };
 using HarmCauses = std::vector<HarmCause>;
 
@@ -23,6 +24,13 @@ using HarmCauses = std::vector<HarmCause>;
 void add_cause(HarmCause part, HarmCauses& all);
 
 struct CheckReport;
+struct ClientAccount;
+// Return how many of the unread records are only late: their consumer is not stuck, and has not
+// passed them.
+uint64_t backlog_of(const ClientAccount& client, const CheckReport& report);
+uint64_t backlog_of(const CheckReport& report);
+// Returns whether the client has a backlog, and its group was falling behind when the writes ended.
+bool has_growing_backlog(const ClientAccount& client, const CheckReport& report);
 // Divides the harm of this kind by its causes, the largest part first. Their counts add up to it.
 HarmCauses causes_of(const HarmKind& kind, const CheckReport& report);
 // Returns the kinds of harm that have occurred, by Rank.

@@ -22,6 +22,7 @@ void Balance::add(const Balance& other) {
   for (const auto count : {&Balance::owed, &Balance::once, &Balance::several})
     this->*count += other.*count;
   for (size_t i = 0; i < unfinished.size(); ++i) unfinished[i] += other.unfinished[i];
+  last_growth += other.last_growth;
   greatest_age_ns = std::max(greatest_age_ns, other.greatest_age_ns);
   if (missed_at >= 0) return;
   missed_in = other.missed_in;

@@ -40,6 +40,8 @@ struct Balance {
   // From the ack of a record, or the later start of its reader, until it was first finished. For an
   // overdue record, until the end of the run.
   int64_t greatest_age_ns = 0;
+  // The records that arrived in the last 20 s of writes, minus those finished in that time.
+  int64_t last_growth = 0;
   // The first missed record of some partition; the offset is -1 if none was missed.
   TopicPartition missed_in{};
   Offset missed_at = -1;

@@ -30,6 +30,11 @@ class BalanceCount {
     std::vector<Waiting> waiting;
     bool has_later_receipt = false;
     bool has_later_finish = false;
+    int64_t last_ack_ns = -1;
+    int64_t growth = 0;
+    const auto is_at_end = [&](int64_t ns) {
+      return ns >= 0 && ns <= last_ack_ns && last_ack_ns - ns < 20 * kSecondNs;
+    };
     for (const WantedRecord& record : std::views::reverse(wanted)) {
       const Receipt receipt = progress_.at(record.offset, record.digest);
       if (receipt.is_passed && receipt.times == 0) continue;  // to this reader, it was aborted
@@ -41,7 +46,11 @@ class BalanceCount {
       else
         waiting.push_back({&record, receipt, node_});
       has_later_receipt |= receipt.times > 0;
+      if (last_ack_ns < 0) last_ack_ns = record.acked_ns;
+      growth += is_at_end(record.acked_ns) ? 1 : 0;
+      growth -= is_at_end(receipt.time_ns) && reader_.finishes_of(receipt) > 0 ? 1 : 0;
     }
+    if (growth != 0) all_.clients[node_].last_growth += growth;
     add_waiting(waiting);
   }
 

@@ -40,7 +40,8 @@ struct HarmKind {
     std::string_view outcome;  // continues "3 records were"
   };
 
-  std::string text(std::string_view amount) const;  // "3 records never processed"
+  // Returns "3 records never processed". `late` says how many of them are only in a backlog.
+  std::string text(std::string_view amount, std::string_view late = "0") const;
   constexpr bool is_mild() const { return rank == Rank::kMild; }
 
   uint64_t Harm::* count;

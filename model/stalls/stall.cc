@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "broker/base/notation_print.h"
 
@@ -111,14 +112,20 @@ std::string cause_members_json(const Cause& cause) {
                      json_of(cause.subject));
 }
 
+void Repair::add_price(std::string_view price) {
+  if (!price.empty() && std::ranges::count(prices, price) == 0) prices.push_back(price);
+}
+
+std::string Repair::price() const { return fmt::format("{}", fmt::join(prices, "; ")); }
+
 std::string advice_members_json(const Advice& advice) {
   std::string repairs;
   for (const Repair& each : advice.candidates)
     repairs += fmt::format(
-        R"({}{{"set":{},"words":{},"simulated":{},"best":{},"effect":{},"weakens_durability":{}}})",
+        R"({}{{"set":{},"words":{},"simulated":{},"best":{},"effect":{},"weakens_durability":{},"price":{}}})",
         repairs.empty() ? "" : ",", json_list(each.sets), json_of(each.words), !each.effect.empty(),
         advice.state == Advice::kHelps && &each == advice.chosen(), json_of(each.effect),
-        each.weakens_durability);
+        each.weakens_durability, json_of(each.price()));
   const Repair* const chosen = advice.chosen();
   return fmt::format(R"("try":{},"repairs":[{}])",
                      chosen == nullptr ? "[]" : json_list(chosen->sets), repairs);

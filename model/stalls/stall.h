@@ -52,10 +52,15 @@ std::string_view title_of(Cause::Kind kind);   // "no majority of controllers"
 
 // A change of settings that may prevent a harm or shorten a stall.
 struct Repair {
+  void add_price(std::string_view price);  // unless it is empty, or already listed
+  std::string price() const;
+
   std::vector<std::string> sets{};  // values of --set; empty if the scenario has no such key
   std::string words{};              // "three dedicated controllers"; may be empty
   bool weakens_durability = false;
-  std::string effect{};  // what a simulation has shown; empty if there was none
+  std::string effect{};                    // what a simulation has shown; empty if there was none
+  std::vector<std::string_view> prices{};  // what it costs in other failures
+  std::set<CauseKind> causes{};            // of a harm: the roots for which it was proposed
 };
 
 // The repairs for one harm or stall; see scenarios/harness/repair.

@@ -116,6 +116,9 @@ class Sources {
   std::vector<Client> clients;
   std::vector<LooseTopic> topics;
   std::vector<Program> programs;
+  // The entries of the ConfigMaps that workloads refer to, and those of them that were read.
+  std::vector<Tree> entries;
+  std::set<const YamlNode*> used_entries;
   std::string hosted;  // a file that orders a cluster in several zones, without showing its brokers
 
  private:

@@ -44,17 +44,25 @@ class WorkloadReader {
 
  private:
   Tree data_of(const Tree& reference, const Tree& workload) {
-    return sources_.resource("ConfigMap", reference["name"].text(), workload)["data"];
+    const Tree data = sources_.resource("ConfigMap", reference["name"].text(), workload)["data"];
+    if (maps_.insert(data.node).second)
+      for (const auto& [name, entry] : data.entries()) sources_.entries.push_back(entry);
+    return data;
   }
 
   Settings environment_of(const Tree& workload, const Tree& container) {
     Settings all;
-    for (const Tree& from : container["envFrom"].items())
-      for (const auto& [name, value] : data_of(from["configMapRef"], workload).settings())
+    for (const Tree& from : container["envFrom"].items()) {
+      const Tree data = data_of(from["configMapRef"], workload);
+      for (const auto& [name, value] : data.settings()) {
         all[from["prefix"].text() + name] = value;
+        if (!value.text.contains('\n')) sources_.used_entries.insert(data[name].node);
+      }
+    }
     for (const Tree& each : container["env"].items()) {
       const Tree reference = each.at("valueFrom.configMapKeyRef");
       const Tree stored = data_of(reference, workload)[reference["key"].text()];
+      sources_.used_entries.insert(stored.node);
       Value value = stored ? stored.value() : substituted(each["value"].value(), all);
       value.key = each["name"].text();
       if ((each["valueFrom"] && !stored) || value.text.contains('$')) value.unknown = value.key;
@@ -114,9 +122,13 @@ class WorkloadReader {
       for (const Tree& word : spec[key].items())
         add_word(container, substituted(block_of(word), container.environment));
     for (const Tree& volume : pod_of(workload)["volumes"].items())
-      for (const auto& [name, text] : data_of(volume["configMap"], workload).entries())
-        if (text.text().contains("kafka-topics") && container.command.text.contains(name))
-          container.scripts.push_back(block_of(text));
+      for (const auto& [name, text] : data_of(volume["configMap"], workload).entries()) {
+        const bool is_run =
+            text.text().contains("kafka-topics") && container.command.text.contains(name);
+        if (is_run) container.scripts.push_back(block_of(text));
+        // A broker's entries are its own settings and start scripts.
+        if (is_run || runs_kafka(container)) sources_.used_entries.insert(text.node);
+      }
     for (Topic& topic : topics_of(sources_, container)) {
       base_.topics.push_back(std::move(topic));
       sources_.use(*workload.file);
@@ -163,6 +175,7 @@ class WorkloadReader {
   }
 
   Sources& sources_;
+  std::set<const YamlNode*> maps_;
   Deployment base_;
   Deployment all_;
   Value zookeepers_{"zookeeper.replicas", "0"};  // a Service hides their number

@@ -232,7 +232,8 @@ std::vector<Observation> felt(const Symptom& symptom, const check::CheckReport& 
     all.push_back({.who = client.name,
                    .count = count,
                    .span = Duration{static_cast<int64_t>(worked_ns * share)},
-                   .where = {}});
+                   .where = {},
+                   .late = backlog_of(client, report)});
   }
   std::ranges::sort(all, [](const Observation& a, const Observation& b) {
     return std::tie(b.count, a.who) < std::tie(a.count, b.who);
@@ -258,7 +259,9 @@ std::string span_text(Duration span) {
 
 std::string to_text(const Symptom& symptom, const Observation& felt) {
   if (symptom.kind == nullptr) return to_text(symptom.word, felt);
-  return fmt::format("{}: {}", symptom.kind->text(report::grouped(felt.count)), felt.who);
+  return fmt::format("{}: {}",
+                     symptom.kind->text(report::grouped(felt.count), report::grouped(felt.late)),
+                     felt.who);
 }
 
 std::string to_text(Word word, const Observation& felt) {

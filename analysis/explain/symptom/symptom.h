@@ -56,6 +56,7 @@ struct Observation {
   Duration span;
   std::string where;  // the partition it waited for while others made progress
   bool is_backlog = false;
+  uint64_t late = 0;  // of unread records; see check::backlog_of()
 };
 
 inline constexpr Duration kSlowMin = {check::kStallMinNs};

@@ -244,11 +244,13 @@ Result<> read_any(std::string_view bytes, const std::string& name, Draft& draft)
   return read_scenario(*text, name, {.file = draft.add_file(name)}, draft);
 }
 
-Result<> read_scenario(std::string_view text, const std::string& name, Place place, Draft& draft) {
-  // The costs of its machines do not matter here.
+scenarios::ParseOutcome parse_without_costs(std::string_view text, const std::string& name) {
   const auto no_profile = [](const std::string&) { return Result<std::string>("{}"); };
-  const scenarios::ParseOutcome parsed =
-      scenarios::parse_scenario(text, name, {}, nullptr, no_profile);
+  return scenarios::parse_scenario(text, name, {}, nullptr, no_profile);
+}
+
+Result<> read_scenario(std::string_view text, const std::string& name, Place place, Draft& draft) {
+  const scenarios::ParseOutcome parsed = parse_without_costs(text, name);
   if (!parsed.ok())
     return fail(ErrorCode::kInvalidArgument, "the scenario has mistakes\n" + parsed.to_string());
   const Scenario& scenario = parsed.scenario;

@@ -7,11 +7,15 @@
 #include <string_view>
 
 #include "analysis/layout/read/draft.h"
+#include "scenarios/harness/schema/parse.h"
 
 namespace faultline::layout {
 
 // Returns whether the text describes a cluster to simulate, even if it has mistakes.
 bool is_scenario(std::string_view text);
+
+// Parses a scenario of which only the layout and the settings matter, so its profile is not read.
+scenarios::ParseOutcome parse_without_costs(std::string_view text, const std::string& name);
 
 // Reads a scenario or anything that read_layout() accepts.
 Result<> read_any(std::string_view bytes, const std::string& name, Draft& draft);

@@ -21,6 +21,7 @@ using Weaknesses = std::map<std::pair<std::string, std::string>, int>;
 
 std::string id_of(const Finding& finding) {
   const Repair& repair = finding.repair;
+  if (finding.level == Finding::kNote) return "the note on " + repair.id;
   if (repair.id == "too-few-brokers") return repair.id + " for " + repair.setting;
   return repair.id == "min.insync.replicas" && finding.level == Finding::kWarning ? repair.id + "=1"
                                                                                   : repair.id;
@@ -74,7 +75,7 @@ bool was_as_risky(const Review& before, const Review& after, const std::string& 
          before.sample.setting_of(was, setting).text == after.sample.setting_of(is, setting).text;
 }
 
-// By topic and failure: 0 if it survives, 1 if clients wait, 2 if records are lost.
+// By topic and failure: 0 if it survives, 1 for other harm, 2 if clients wait, 3 for a loss.
 std::map<std::string, std::map<Failure::Kind, int>> outcomes_of(const Review& review) {
   std::map<std::string, std::map<Failure::Kind, int>> all;
   for (const Subject subject : review.subjects()) {
@@ -87,7 +88,9 @@ std::map<std::string, std::map<Failure::Kind, int>> outcomes_of(const Review& re
       for (const auto& [name, value] :
            subject < 0 ? service : review.sample.kinds[static_cast<size_t>(subject)].topics) {
         int& worst = all[name][trial.failure.kind];
-        worst = std::max(worst, damage.lost > 0 ? 2 : int{damage.waited_ms > 0});
+        worst = std::max(worst, damage.harm.lost > 0   ? 3
+                                : damage.waited_ms > 0 ? 2
+                                                       : int{damage.has_note});
       }
     }
   }
@@ -173,7 +176,8 @@ void compare(const Review& before, Review& after) {
 }
 
 std::vector<Effect> effects_of(const Review& before, const Review& after) {
-  constexpr const char* kOutcomes[] = {"", "survives", "clients wait", "loses records"};
+  constexpr const char* kOutcomes[] = {"", "survives", "has other harm", "clients wait",
+                                       "loses records"};
   auto old = outcomes_of(before);
   // A known weakness may already have done the same harm.
   const auto is_of_finding = [&](const std::string& name, Failure::Kind kind) {

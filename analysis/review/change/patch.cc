@@ -72,6 +72,8 @@ std::string objection_to(const EditedFiles& files, const std::vector<Target>& ta
             targets, [&](const Target& each) { return is_here(each) && remains_in(review, each); }))
       return "the weakness remained after the edit";
     compare(review_of(*olds[i], player), review);
+    std::erase_if(review.findings,
+                  [](const Finding& each) { return each.level == Finding::kNote; });
     if (review.findings.empty()) continue;
     const std::string& repair = review.findings[0].repair.text;
     return fmt::format("the edit would give {} another weakness{}", home_of(*olds[i]),

@@ -207,9 +207,7 @@ class Rollout {
       if (was.text == is.text) continue;
       topic.former[kLeast] = was;
       topic.config[kLeast] = is;
-      if (stays && std::stoi(is.text) > std::stoi(was.text) &&
-          std::stoi(is.text) >= std::stoi(topic.replicas.text))
-        raised_.add(old.name, is);
+      if (stays) raise_minimum(old.name, was, is, topic.replicas);
     }
     if (!rejected.empty())
       running.untested.push_back(
@@ -227,9 +225,21 @@ class Rollout {
     if (number(new_, usual) > number(old_, usual) &&
         std::ranges::count(kept_.causes, raised.key, &Value::key) == 0)
       kept_.add("topics that no file declares", raised);
-    const int least = number(new_, kLeast);
-    if (least > number(old_, kLeast) && least >= number(old_, "offsets.topic.replication.factor"))
-      raised_.add("__consumer_offsets", new_.settings.at(kLeast));
+    raise_minimum("__consumer_offsets", old_.settings.at(kLeast), new_.settings.at(kLeast),
+                  old_.settings.at("offsets.topic.replication.factor"));
+  }
+
+  // From Kafka 3.7 on, a topic that already needed all its replicas is no worse off.
+  void raise_minimum(const std::string& topic, const Value& was, const Value& is,
+                     const Value& replicas) {
+    const int count = std::stoi(replicas.text);
+    if (std::stoi(is.text) <= std::stoi(was.text) || std::stoi(is.text) < count) return;
+    if (std::stoi(was.text) < count || new_.is_before_3_7) raised_.add(topic, is);
+    constexpr std::string_view kAssumed =
+        "min.insync.replicas is changed dynamically, and counts only up to a topic's replicas; "
+        "before Kafka 3.7, a topic with fewer rejects every write with acks=all";
+    if (std::ranges::count(review_.deployment.assumed, kAssumed) == 0)
+      review_.deployment.assumed.emplace_back(kAssumed);
   }
 
   // Adds a finding with the harm that a trial has done to these topics, or to any if there are
@@ -239,7 +249,7 @@ class Rollout {
     Finding& finding = review_.findings.emplace_back(Finding{std::move(repair)});
     for (const Subject subject : review_.subjects()) {
       const Damage damage = review_.trials[trial].of(subject);
-      if (damage.lost == 0 && (!counts_waits || damage.waited_ms == 0)) continue;
+      if (damage.harm.lost == 0 && (!counts_waits || damage.waited_ms == 0)) continue;
       const std::map<std::string, Value> internal{
           {subject == kGroups ? "__consumer_offsets" : "__transaction_state", {}}};
       const size_t count = finding.topics.size();
@@ -247,7 +257,7 @@ class Rollout {
            subject < 0 ? internal : review_.sample.kinds[static_cast<size_t>(subject)].topics)
         if (topics.empty() || topics.contains(name)) finding.topics.insert(name);
       if (finding.topics.size() > count)
-        finding.harms.push_back({damage.lost == 0, trial, subject});
+        finding.harms.push_back({damage.harm.lost == 0, trial, subject});
     }
     std::ranges::sort(finding.harms);
     finding.is_new = true;
@@ -320,9 +330,6 @@ class Rollout {
           0, raised_.names)
           .title = fmt::format("The new min.insync.replicas leaves no replica of {} to spare.",
                                raised_.list());
-      review_.deployment.assumed.emplace_back(
-          "min.insync.replicas is changed dynamically, and counts only up to a topic's replicas; "
-          "before Kafka 3.7, a topic with fewer rejects every write with acks=all");
     }
     if (kept_.names.empty()) return;
     Finding& finding = add({"kept-replicas", "replication.factor", kept_.causes,

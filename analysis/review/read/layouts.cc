@@ -17,7 +17,7 @@ using namespace deployment;
 namespace {
 
 Result<Deployment> from_scenario(const File& file) {
-  const scenarios::ParseOutcome parsed = scenarios::parse_scenario(file.text, file.path);
+  const scenarios::ParseOutcome parsed = layout::parse_without_costs(file.text, file.path);
   if (!parsed.scenario.sites.empty())
     return mistake({.file = file.path},
                    "`review` cannot take a scenario with two sites; `run` simulates it");
@@ -106,7 +106,7 @@ void read_formats(Sources& sources) {
   for (const File& file : sources.files())
     if (layout::is_scenario(file.text) &&
         (matches(file.text, R"((^|[{,]\s*"|^\s+")version"?: *1\b[^.])") ||
-         scenarios::parse_scenario(file.text, "").ok())) {
+         layout::parse_without_costs(file.text, "").ok())) {
       own.insert(&file);
       sources.replace(file.path);
     }

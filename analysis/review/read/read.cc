@@ -93,11 +93,24 @@ Result<> keep_played(Sources& sources, std::span<const metadata::ConfigDef> defs
   return {};
 }
 
+// Confluent Platform 7.7 contains Kafka 3.7.
+bool names_kafka_before_3_7(const Settings& others) {
+  return std::ranges::any_of(others, [](const auto& each) {
+    const std::string& text = each.second.text;
+    if (!matches(each.first, R"(^(image(\.tag|\.application)?|kafka[._]version)$)")) return false;
+    return matches(text, text.contains("/cp-")
+                             ? R"(:([3-6]\.|7\.[0-6]\b))"
+                             : R"((^"?|:(2\.1\d-)?|-kafka-)([12]\.\d|3\.[0-6])\b)");
+  });
+}
+
 // The simulator has one configuration for all brokers, so the smallest number of replicas counts.
 Result<> merge_settings(Sources& sources, Deployment& deployment) {
   std::map<std::string, std::map<std::pair<size_t, std::string>, Value>> variants;
   std::set<std::string> places;
+  deployment.is_before_3_7 = names_kafka_before_3_7(deployment.others);
   for (Node& node : deployment.nodes) {
+    deployment.is_before_3_7 |= node.is_broker && names_kafka_before_3_7(node.others);
     Settings settings = deployment.settings;
     note_identity(node);
     overlay(settings, std::exchange(node.settings, {}));
@@ -278,10 +291,28 @@ bool may_change_kafka(Sources& sources, const File& file) {
   return may;
 }
 
+constexpr const char* kNotUsed =
+    "this may describe brokers or topics, and Faultline has not used it (docs/review.md)";
+
+// An entry of a ConfigMap counts like a file of its own.
+void note_unused_entry(Sources& sources, const Tree& entry,
+                       std::map<std::string, std::set<int>>& used_lines) {
+  const Value block = block_of(entry);
+  const std::string text = block.text.contains('\n') ? block.text : entry.path + ": " + block.text;
+  std::set<int> known;
+  while (const int line = line_that_matters(block.file + "/" + entry.path, text, known)) {
+    const Value at = line_of(block, line - 1);
+    if (!used_lines[at.file].contains(at.line)) return sources.unread(at, kNotUsed);
+    known.insert(line);
+  }
+}
+
 void note_unused(Sources& sources) {
   std::map<std::string, std::set<int>> used_lines;
   for (const LooseTopic& each : sources.topics)
     used_lines[each.replicas.file].insert(each.replicas.line);
+  for (const Tree& entry : sources.entries)
+    if (!sources.used_entries.contains(entry.node)) note_unused_entry(sources, entry, used_lines);
   for (const File& file : sources.files()) {
     if (sources.is_used(file)) continue;
     const bool has_rules = matches(file.text, R"(\bexpr"?:)");  // alarms.cc reads those
@@ -294,9 +325,7 @@ void note_unused(Sources& sources) {
       sources.unread({.file = file.path},
                      "its values were not applied; review the output of its tool");
     else if (line > 0)
-      sources.unread(
-          {.file = file.path, .line = line},
-          "this may describe brokers or topics, and Faultline has not used it (docs/review.md)");
+      sources.unread({.file = file.path, .line = line}, kNotUsed);
     else if (!used_lines[file.path].empty())
       continue;
     else if (file.is_named && !is_other)

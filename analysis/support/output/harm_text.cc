@@ -102,7 +102,8 @@ OutcomeLines harm_lines(const check::CheckReport& report) {
     }
     lines.push_back(
         {kind.label,
-         fmt::format("{}: {}", kind.text(grouped(harm.*kind.count)), check::list_text(clients)),
+         fmt::format("{}: {}", kind.text(grouped(harm.*kind.count), grouped(backlog_of(report))),
+                     check::list_text(clients)),
          Mood::kWarning});
     const auto is_told = [&](const check::HarmCause& each) {
       return (each.cause.kind == check::Cause::kEnded && each.cause.exchange.empty()) ||
@@ -124,21 +125,40 @@ std::string worst_harm_text(const check::CheckReport& report, bool is_mild) {
   std::string text;
   for (const HarmKind& kind : check::kHarmKinds) {
     if (harm.*kind.count == 0 || kind.is_mild() != is_mild) continue;
-    text = kind.text(grouped(harm.*kind.count));
+    text = kind.text(grouped(harm.*kind.count), grouped(backlog_of(report)));
     if (kind.count != &Harm::refused) break;
   }
   return text;
 }
 
+std::map<std::string, HarmSummary> summaries_of(const check::CheckReport& report) {
+  std::map<std::string, HarmSummary> all;
+  for (const HarmKind* const kind : harms_of(report))
+    if (const OutcomeLines lines = cause_lines(*kind, report); !lines.empty())
+      all[std::string(kind->key)] = {lines.front().text, lines.size() > 1};
+  return all;
+}
+
+OutcomeLines cause_lines(const HarmKind& kind, const RunCounts& counts) {
+  const auto worst = counts.worst_harms.find(kind.key);
+  if (worst == counts.worst_harms.end()) return {};
+  return {{"because",
+           fmt::format("with seed {}, {}", worst->second.seed, worst->second.summary.because)}};
+}
+
 OutcomeLines harm_lines(const RunCounts& counts) {
   OutcomeLines lines;
-  for (const HarmKind& kind : check::kHarmKinds)
-    if (const uint64_t count = counts.harm.*kind.count; count > 0 && kind.count != &Harm::lost)
-      lines.push_back({kind.label,
-                       fmt::format("{}, in {} of {} run{}", kind.text(grouped(count)),
-                                   grouped(counts.runs_with_kind.*kind.count), grouped(counts.runs),
-                                   counts.runs == 1 ? "" : "s"),
-                       Mood::kWarning});
+  for (const HarmKind& kind : check::kHarmKinds) {
+    const uint64_t count = counts.harm.*kind.count;
+    if (count == 0 || kind.count == &Harm::lost) continue;
+    lines.push_back(
+        {kind.label,
+         fmt::format("{}, in {} of {} run{}", kind.text(grouped(count), grouped(counts.backlog)),
+                     grouped(counts.runs_with_kind.*kind.count), grouped(counts.runs),
+                     counts.runs == 1 ? "" : "s"),
+         Mood::kWarning});
+    std::ranges::move(cause_lines(kind, counts), std::back_inserter(lines));
+  }
   return lines;
 }
 

@@ -251,6 +251,8 @@ OutcomeLines outcome_of(const RunCounts& counts) {
     lost.mood = Mood::kGood;
   }
   OutcomeLines lines{std::move(lost)};
+  std::ranges::move(cause_lines(check::kind_of(&check::Harm::lost), counts),
+                    std::back_inserter(lines));
   std::ranges::move(stall_lines(counts), std::back_inserter(lines));
   std::ranges::move(harm_lines(counts), std::back_inserter(lines));
   lines.push_back(result_line(counts));

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,7 +22,9 @@ std::string_view to_string(Mood mood);  // "", "good", "warn" or "bad", for styl
 struct OutcomeLine {
   // A label in lower case belongs to the line before, and is indented.
   bool is_detail() const { return label.front() >= 'a'; }
-  bool is_advice() const { return label == "try" || label == "effect" || label == "tried"; }
+  bool is_advice() const {
+    return label == "try" || label == "effect" || label == "price" || label == "tried";
+  }
 
   std::string_view title() const { return check::title_of(label); }
 
@@ -46,6 +49,13 @@ std::string cause_text(const check::Stall& stall);
 // Returns the stall that the outcome names first. There must be one.
 const check::Stall& worst_of(const std::vector<check::Stall>& stalls);
 
+// One kind of harm in a run, as far as a campaign keeps it.
+struct HarmSummary {
+  std::string because{};
+  bool has_repairs = false;
+};
+std::map<std::string, HarmSummary> summaries_of(const check::CheckReport& report);  // by key
+
 // The totals of many runs.
 struct RunCounts {
   uint64_t runs = 0;
@@ -64,14 +74,26 @@ struct RunCounts {
   check::Harm runs_with_kind{};                                  // how many runs had each kind
   uint64_t runs_with_harm = 0;
   std::map<std::string, uint64_t> remarks{};  // see remarks_of(), with the number of runs
+  uint64_t backlog = 0;                       // see check::backlog_of()
+  struct Worst {
+    uint64_t count = 0;
+    uint64_t seed = 0;
+    HarmSummary summary{};
+  };
+  std::map<std::string_view, Worst> worst_harms{};  // by key
 };
 
-// Returns the lines "try" and "effect" of the best repair, or "tried" if none helps.
+// Returns the lines "try", "effect" and "price" of the best repair, or "tried" if none helps.
 OutcomeLines advice_lines(const check::Advice& advice);
 // Returns a line REPAIR, followed by those, for each harm and for the worst stall.
 OutcomeLines repair_lines(const check::CheckReport& report);
+// A campaign simulates no repair. Returns a line REPAIR with the command that does so for the worst
+// harm that has candidates. `run_command` returns the command for a seed.
+OutcomeLines repair_lines(const RunCounts& counts,
+                          const std::function<std::string(uint64_t)>& run_command);
 // Returns the line "because" of a kind of harm, followed by its advice.
 OutcomeLines cause_lines(const check::HarmKind& kind, const check::CheckReport& report);
+OutcomeLines cause_lines(const check::HarmKind& kind, const RunCounts& counts);
 
 // Returns a line for each kind of harm that has occurred, except for losses and stalls.
 OutcomeLines harm_lines(const check::CheckReport& report);

@@ -23,18 +23,21 @@ std::string repair_text(const check::Repair& repair) {
 
 OutcomeLines advice_lines(const check::Advice& advice) {
   const check::Repair* const chosen = advice.chosen();
-  if (chosen != nullptr && advice.state == check::Advice::kHelps)
-    return {{"try", repair_text(*chosen)}, {"effect", chosen->effect}};
+  const bool helps = chosen != nullptr && advice.state == check::Advice::kHelps;
   OutcomeLines lines;
   for (const check::Repair& each : advice.candidates)
-    if (!each.effect.empty())
+    if (!helps && !each.effect.empty())
       lines.push_back({"tried", fmt::format("{}: {}", fmt::join(each.sets, " and "), each.effect)});
-  if (chosen != nullptr)
+  if (chosen == nullptr) return lines;
+  if (helps)
+    lines = {{"try", repair_text(*chosen)}, {"effect", chosen->effect}};
+  else
     lines.push_back(
         {"try",
          fmt::format("(not simulated{}{}{}) {}", advice.why_untested.empty() ? "" : ": ",
                      advice.why_untested, chosen->weakens_durability ? "; weakens durability" : "",
                      repair_text(*chosen))});
+  if (!chosen->prices.empty()) lines.push_back({"price", chosen->price()});
   return lines;
 }
 
@@ -54,7 +57,7 @@ OutcomeLines repair_lines(const check::CheckReport& report) {
                           : std::ranges::find(lines, own.front().text, &OutcomeLine::text);
     if (same != lines.end()) {
       same[-1].text.insert(same[-1].text.find(','), fmt::format(" and {}", label));
-      if (const std::string gain = own.back().text.substr(0, own.back().text.find(';'));
+      if (const std::string gain = own[1].text.substr(0, own[1].text.find(';'));
           !same[1].text.contains(gain))
         same[1].text += "; " + gain;
       continue;
@@ -74,6 +77,22 @@ OutcomeLines repair_lines(const check::CheckReport& report) {
     lines.insert(lines.end(), own.begin(), own.end());
   }
   return lines;
+}
+
+OutcomeLines repair_lines(const RunCounts& counts,
+                          const std::function<std::string(uint64_t)>& run_command) {
+  std::map<check::Rank, std::pair<std::string_view, uint64_t>> seeds;
+  if (!counts.worst_stall.advice.empty())
+    seeds[check::Rank::kStall] = {"STALLED", counts.worst_seed};
+  for (const check::HarmKind& kind : check::kHarmKinds)
+    if (const auto worst = counts.worst_harms.find(kind.key);
+        worst != counts.worst_harms.end() && worst->second.summary.has_repairs)
+      seeds.try_emplace(kind.rank, check::title_of(kind.label), worst->second.seed);
+  if (seeds.empty()) return {};
+  const auto& [label, seed] = seeds.begin()->second;
+  return {{"REPAIR",
+           fmt::format("for {}: this command simulates the candidates with its worst seed", label)},
+          {"run", run_command(seed) + " --try"}};
 }
 
 }  // namespace faultline::report

@@ -213,7 +213,6 @@ OutcomeLines stall_lines(const RunCounts& counts) {
                                   counts.runs == 1 ? "" : "s", counts.worst_seed, worst.what),
                       Mood::kWarning},
                      {"because", worst.because}};
-  if (!worst.advice.empty()) lines.push_back({"try", worst.advice});
   std::vector<std::string> causes;
   for (const auto& [cause, seeds] : counts.stalled_seeds) {
     const std::span first = std::span(seeds).first(std::min<size_t>(seeds.size(), 3));

@@ -3,8 +3,8 @@ find_package(nlohmann_json REQUIRED)
 # Each run proposes repairs, so the table lies below the simulator, and the trials above it.
 faultline_library(
   faultline_remedies COLD
-  UNOPTIMIZED candidates.cc remedies.cc shapes.cc
-  HDRS candidates.h remedies.h shapes.h
+  UNOPTIMIZED candidates.cc disk_space.cc help.cc remedies.cc shapes.cc
+  HDRS candidates.h help.h remedies.h shapes.h
   DEPS faultline_check faultline_scenario_schema)
 faultline_library(
   faultline_trials COLD

@@ -10,6 +10,7 @@
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/library_clients.h"
+#include "scenarios/harness/schema/parse.h"
 
 namespace faultline::scenarios {
 
@@ -29,6 +30,10 @@ std::string group_of(const Client& client) {
   return client.config.contains("group.id") ? client.config.at("group.id") : "";
 }
 
+bool is_writer(const Client& client) {
+  return client.type == ClientType::kProducer || client.type == ClientType::kProcessor;
+}
+
 // Turns one row of the table into a repair.
 class Application {
  public:
@@ -40,19 +45,53 @@ class Application {
 
   // Returns nothing if the row changes nothing, or does not fit the scenario.
   std::optional<Repair> of(const Remedy& remedy) && {
-    repair_ = {.words = std::string(remedy.words), .weakens_durability = remedy.weakens_durability};
+    repair_ = {.words = std::string(remedy.words)};
+    const bool has_no_key = remedy.kind == check::Cause::kTaskUnassigned;
     for (const Change& change : remedy.changes) {
+      const size_t before = repair_.sets.size() + repair_.words.size();
       if (change.move != Change::kShape)
         apply(change);
       else if (!change.shape(trouble_, repair_))
         return std::nullopt;
+      if (repair_.sets.size() + repair_.words.size() == before && !has_no_key) continue;
+      repair_.add_price(change.price);
+      if (change.needs_safe_writes && !secure(change)) return std::nullopt;
     }
     for (std::string& set : repair_.sets) name_site(set);
-    const bool is_only_words = remedy.kind == check::Cause::kTaskUnassigned || has_program_;
+    const bool is_only_words = has_no_key || has_program_;
     return repair_.sets.empty() && !is_only_words ? std::nullopt : std::optional(repair_);
   }
 
  private:
+  // Adds the safe settings for each producer and topic that a change affects. Returns false if the
+  // scenario cannot have them.
+  bool secure(const Change& change) {
+    const bool affects_all = change.owner == Change::kCluster;
+    Trouble weak{scenario_, {}, {}, {}};
+    std::vector<std::string> programs;
+    for (const Client& each : scenario_.clients) {
+      if (!affects_all && !changed_.contains(each.id)) continue;
+      if (each.type == ClientType::kStream && !is_idempotent(as_processor(scenario_, each)))
+        return false;
+      if (each.type == ClientType::kApplication) programs.push_back(each.id);
+      if (is_writer(each) && !is_idempotent(each)) weak.clients.insert(each.id);
+      if (each.type == ClientType::kProducer)
+        weak.topics.insert(each.topics.begin(), each.topics.end());
+      if (each.type == ClientType::kProcessor) weak.topics.insert(each.to);
+    }
+    for (const Topic& each : scenario_.topics)
+      if (affects_all || (!programs.empty() && trouble_.topics.contains(each.name)))
+        weak.topics.insert(each.name);
+    Application producers(weak);
+    for (const Change& each : changes_for_idempotence()) producers.apply(each);
+    std::ranges::move(producers.repair_.sets, std::back_inserter(repair_.sets));
+    if (!programs.empty())
+      repair_.words +=
+          fmt::format("{}only if each producer in {} has acks=all and enable.idempotence=true",
+                      repair_.words.empty() ? "" : ", but ", check::list_text(programs));
+    return safe_topics(weak, repair_);
+  }
+
   // Returns the new value; empty if the present one will do.
   std::string value_of(const Change& change, const Client* client, int64_t now) const {
     const int64_t value = change.number({trouble_, client, now});
@@ -85,15 +124,13 @@ class Application {
   }
 
   bool is_meant(const Change& change, const Client& client) const {
-    const bool writes =
-        client.type == ClientType::kProducer || client.type == ClientType::kProcessor;
+    const bool writes = is_writer(client);
     const bool reads =
         client.type == ClientType::kConsumer || client.type == ClientType::kProcessor;
     if ((!writes && !reads) ||
         metadata::find_config(client_config_defs(client.type), change.setting) == nullptr)
       return false;
-    if (change.is_companion)
-      return changed_.contains(client.id) && (acks_all_ || has_value(client, "acks", "all"));
+    if (change.is_companion) return changed_.contains(client.id);
     const bool is_harmed = trouble_.clients.contains(client.id);
     if (change.owner == Change::kProducers) return writes && is_harmed;
     if (change.owner == Change::kTransactional)
@@ -134,7 +171,6 @@ class Application {
           &client);
       changed_.insert(client.id);
     }
-    acks_all_ |= change.setting == "acks";
     for (const auto& [key, clients] : alike) {
       const auto& [type, set] = key;
       if (clients.size() > kNamedMax && type != ClientType::kProcessor &&
@@ -170,6 +206,7 @@ class Application {
     repair_.words += std::exchange(has_program_, true) ? " and "
                      : repair_.words.empty()           ? ""
                                                        : "; ";
+    changed_.insert(client.id);
     if (named_ != client.id) repair_.words += fmt::format("in {}, set ", named_ = client.id);
     repair_.words +=
         fmt::format("{}={}", own.empty() ? change.setting : own,
@@ -188,18 +225,27 @@ class Application {
   const Scenario& scenario_;
   std::set<std::string> groups_;
   std::set<std::string> changed_;  // clients
-  bool acks_all_ = false;
   bool has_program_ = false;
   std::string named_;  // the last program in the words
   Repair repair_;
 };
 
+bool is_accepted(const Scenario& scenario, const Repair& repair) {
+  std::vector<Override> overrides;
+  std::ranges::transform(repair.sets, std::back_inserter(overrides), parse_override);
+  return !scenario.cluster.site.empty() || parse_scenario(to_json(scenario), "", overrides).ok();
+}
+
 void add_new(std::vector<Repair> more, std::vector<Repair>& all) {
-  for (Repair& repair : more)
-    if (std::ranges::none_of(all, [&](const Repair& each) {
-          return each.sets == repair.sets && (!each.sets.empty() || each.words == repair.words);
-        }))
+  for (Repair& repair : more) {
+    const auto same = std::ranges::find_if(all, [&](const Repair& each) {
+      return each.sets == repair.sets && (!each.sets.empty() || each.words == repair.words);
+    });
+    if (same == all.end())
       all.push_back(std::move(repair));
+    else
+      same->causes.merge(repair.causes);
+  }
 }
 
 // A further cause counts if it explains a quarter of the stall. Then both may need their repair.
@@ -215,7 +261,9 @@ std::vector<Repair> for_stall(const Scenario& scenario, const check::Stall& stal
       for (const TopicPartition& each : stall.partitions) trouble.topics.insert(each.topic);
     std::vector<Repair> own = candidates_for(trouble);
     if (!own.empty() && !own.front().sets.empty() && own.front().sets != both.sets) {
-      std::ranges::copy(own.front().sets, std::back_inserter(both.sets));
+      for (const std::string& set : own.front().sets)
+        if (std::ranges::count(both.sets, set) == 0) both.sets.push_back(set);
+      for (const std::string_view price : own.front().prices) both.add_price(price);
       if (both.words.empty()) both.words = own.front().words;
       both.weakens_durability |= own.front().weakens_durability;
       ++parts;
@@ -244,9 +292,11 @@ std::vector<Repair> for_harm(const Scenario& scenario, const check::HarmKind& ki
              });
     });
     if (stall != report.stalls.end()) trouble.length_ms = stall->length_ns / 1'000'000;
-    add_new(candidates_for(trouble), all);
+    std::vector<Repair> own = candidates_for(trouble);
     if (stall != report.stalls.end() && kind.count == &check::Harm::refused)
-      add_new(stall->advice.candidates, all);
+      add_new(stall->advice.candidates, own);
+    for (Repair& each : own) each.causes = {part.cause.root};
+    add_new(std::move(own), all);
   }
   return all;
 }
@@ -256,9 +306,15 @@ std::vector<Repair> for_harm(const Scenario& scenario, const check::HarmKind& ki
 std::vector<Repair> candidates_for(const Trouble& trouble) {
   std::vector<Repair> all;
   for (const Remedy* const remedy :
-       remedies_for(trouble.cause.root, meaning_of(trouble.cause.setting)))
-    if (std::optional<Repair> repair = Application(trouble).of(*remedy))
-      add_new({std::move(*repair)}, all);
+       remedies_for(trouble.cause.root, meaning_of(trouble.cause.setting))) {
+    std::optional<Repair> repair = Application(trouble).of(*remedy);
+    if (Remedy alone = *remedy;
+        repair && std::erase_if(alone.changes, std::mem_fn(&Change::is_companion)) > 0 &&
+        std::ranges::count(all, repair->sets, &Repair::sets) == 0 &&
+        !is_accepted(trouble.scenario, *repair))
+      repair = Application(trouble).of(alone);
+    if (repair) add_new({std::move(*repair)}, all);
+  }
   return all;
 }
 

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/harness/repair/help.h"
+
 namespace faultline::scenarios {
 
 namespace {
@@ -70,14 +72,6 @@ std::string flaw_of(const RunResult& before, const RunResult& after) {
   return idler.empty() ? newly_broken(before.report, after.report) : idler;
 }
 
-std::string count_text(const HarmKind& kind, uint64_t count) {
-  if (kind.count == &check::Harm::lost)
-    return count == 0 ? "loses none"
-                      : fmt::format("loses {} record{}", count, count == 1 ? "" : "s");
-  return fmt::format("{} {}{} {}", count == 0 ? "no" : std::to_string(count), kind.noun,
-                     count == 1 ? " is" : "s are", kind.limit.outcome);
-}
-
 // A wait that is too short for a stall still shows as the longest silence of a client, in all its
 // partitions or in one. Returns 0 if the wait is that short, but its length is unknown.
 int64_t remaining_ns(const Stall& stall, const CheckReport& after) {
@@ -110,19 +104,58 @@ int64_t median_latency_ns(const CheckReport& report) {
   return most_ns;
 }
 
-// Adds what has become worse. Returns whether any of it is as bad as `rank`.
-bool add_price(const Target& target, const CheckReport& before, const CheckReport& after,
-               std::vector<std::string>& parts) {
-  const Rank rank = target.harm != nullptr ? target.harm->rank : Rank::kStall;
-  bool is_too_high = false;
-  for (const HarmKind* const kind : check::harms_of(after)) {
-    const uint64_t old = before.harm().*kind->count;
-    const uint64_t now = after.harm().*kind->count;
-    if (kind == target.harm || now <= old + old / 4) continue;
-    parts.push_back("then " + count_text(*kind, now));
-    // A loss may hide among the records that could not be read back.
-    is_too_high |= kind->rank <= rank || kind->count == &check::Harm::not_read_back;
+// The amount of a target in both runs.
+struct Measured {
+  Rank rank;
+  int64_t before;
+  int64_t after;
+  std::string text;
+};
+
+// A harm, divided by whether a repair was proposed for its cause.
+struct Shares {
+  Shares(const HarmKind& kind, const check::Repair& repair, const CheckReport& report) {
+    for (const check::HarmCause& each : causes_of(kind, report)) {
+      const bool is_own = repair.causes.contains(each.cause.root);
+      (is_own ? own : each.is_backlog ? late : others) += static_cast<int64_t>(each.count);
+      is_backlog &= !is_own || each.is_backlog;
+    }
   }
+
+  int64_t own = 0;
+  int64_t late = 0;
+  int64_t others = 0;
+  bool is_backlog = true;  // of `own`
+};
+
+// If another cause takes over the harm, that harm remains. A tenth more is chance.
+Measured measure_harm(const HarmKind& kind, const check::Repair& repair, const CheckReport& before,
+                      const CheckReport& after) {
+  const Shares old(kind, repair, before);
+  const Shares now(kind, repair, after);
+  const auto added = [](int64_t was, int64_t is) { return is > was + was / 10 ? is - was : 0; };
+  const int64_t left =
+      now.own + added(old.others, now.others) + (old.is_backlog ? added(old.late, now.late) : 0);
+  std::string text = count_text(kind, static_cast<uint64_t>(left));
+  if (left > 0) text += fmt::format(" instead of {}", old.own);
+  if (const int64_t rest = now.own + now.others + now.late - left; rest > 0)
+    text += fmt::format(", apart from {} {}", rest,
+                        now.others == 0 ? "in a backlog" : "with other causes");
+  return {old.is_backlog ? Rank::kStall : kind.rank, old.own, left, text};
+}
+
+Measured measure_stall(const Stall& stall, const CheckReport& after) {
+  const int64_t now_ns = remaining_ns(stall, after);
+  return {Rank::kStall, stall.length_ns, now_ns,
+          fmt::format("{} wait {} instead of {}", to_string(stall.activity),
+                      now_ns == 0 ? "less than 8 s" : "for " + check::length_text(now_ns),
+                      check::length_text(stall.length_ns))};
+}
+
+// Adds the waits that have become longer. Returns the longest such stall, or 0.
+int64_t add_waits(const Target& target, const CheckReport& before, const CheckReport& after,
+                  std::vector<std::string>& parts) {
+  int64_t longer_ns = 0;
   for (const auto activity : {check::Activity::kWrites, check::Activity::kReads}) {
     const int64_t old_ns = longest_ns(before, activity);
     const int64_t now_ns = longest_ns(after, activity);
@@ -131,17 +164,17 @@ bool add_price(const Target& target, const CheckReport& before, const CheckRepor
         now_ns != remaining_ns(*target.stall, after))
       parts.push_back(
           fmt::format("{} then stall for {}", to_string(activity), check::length_text(now_ns)));
-    is_too_high |=
-        target.stall != nullptr ? now_ns >= target.stall->length_ns : rank == Rank::kMild;
+    longer_ns = std::max(longer_ns, now_ns);
   }
   const int64_t old_ns = median_latency_ns(before);
   if (const int64_t now_ns = median_latency_ns(after);
       now_ns > old_ns * 3 / 2 + 1'000'000 && old_ns > 0)
     parts.push_back(fmt::format("an ack takes {} instead of {} (p50)", check::length_text(now_ns),
                                 check::length_text(old_ns)));
-  if (after.verdict == check::Verdict::kViolated && before.verdict != check::Verdict::kViolated)
-    parts.emplace_back("exceeds a limit in `expect`");
-  return is_too_high;
+  if (std::ranges::any_of(after.account,
+                          [&](const auto& each) { return has_growing_backlog(each, after); }))
+    parts.emplace_back("a backlog keeps growing");
+  return longer_ns;
 }
 
 }  // namespace
@@ -150,29 +183,27 @@ Effect effect_of(const Target& target, const check::Repair& repair, const RunRes
                  const RunResult& after) {
   if (std::string flaw = flaw_of(before, after); !flaw.empty()) return {.text = std::move(flaw)};
   constexpr int64_t kStepNs = 2 * check::kSecondNs;  // less is chance
-  Effect effect;
-  std::vector<std::string> parts;
-  const check::Harm harm = after.report.harm();
-  if (target.harm != nullptr) {
-    const uint64_t old = before.report.harm().*target.harm->count;
-    const uint64_t now = harm.*target.harm->count;
-    effect.helps = 2 * now <= old;
-    effect.score[2] = static_cast<int64_t>(now);
-    parts.push_back(count_text(*target.harm, now) +
-                    (now == 0 ? "" : fmt::format(" instead of {}", old)));
-  } else {
-    const int64_t now_ns = remaining_ns(*target.stall, after.report);
-    effect.helps = now_ns < target.stall->length_ns / 5 * 4;
-    effect.score[2] = std::max(now_ns, check::kStallMinNs) / kStepNs;
-    parts.push_back(fmt::format("{} wait {} instead of {}", to_string(target.stall->activity),
-                                now_ns == 0 ? "less than 8 s" : "for " + check::length_text(now_ns),
-                                check::length_text(target.stall->length_ns)));
-  }
-  effect.helps &= !add_price(target, before.report, after.report, parts);
+  const Measured measured = target.harm != nullptr
+                                ? measure_harm(*target.harm, repair, before.report, after.report)
+                                : measure_stall(*target.stall, after.report);
+  std::vector<std::string> parts{measured.text};
+  Toll toll = toll_of(after.report, measured.after);
+  const int64_t longer_ns = add_waits(target, before.report, after.report, parts);
+  toll.has_worse_stall = longer_ns > 0 && (target.stall == nullptr || longer_ns >= measured.before);
+  const Help help = help_of(measured.rank, toll_of(before.report, measured.before), toll);
+  parts.insert(parts.begin() + 1, help.worse.begin(), help.worse.end());
+  Effect effect{.helps = help.degree != Help::kNone};
+  effect.score[2] = target.harm != nullptr
+                        ? static_cast<int64_t>(after.report.harm().*target.harm->count)
+                        : std::max(measured.after, check::kStallMinNs) / kStepNs;
+  if (after.report.verdict == check::Verdict::kViolated &&
+      before.report.verdict != check::Verdict::kViolated)
+    parts.emplace_back("exceeds a limit in `expect`");
   if (repair.weakens_durability) parts.emplace_back("weakens durability");
   constexpr size_t kPlaces[] = {0, 1, 4, 5, 6};  // in the score, by Rank
   for (const HarmKind& kind : check::kHarmKinds)
-    effect.score[kPlaces[static_cast<size_t>(kind.rank)]] += static_cast<int64_t>(harm.*kind.count);
+    effect.score[kPlaces[static_cast<size_t>(kind.rank)]] +=
+        static_cast<int64_t>(toll.harm.*kind.count);
   effect.score[3] = repair.weakens_durability ? 1 : 0;
   effect.score[5] =
       after.report.stalls.empty() ? 0 : after.report.stalls.front().length_ns / kStepNs;

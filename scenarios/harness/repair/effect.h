@@ -23,9 +23,9 @@ struct Effect {
   std::string text;  // "loses none; writes then stall for 31 s"
 };
 
-// A repair helps if the same faults still hit, the clients do at least half of their former work,
-// it halves the harm or shortens the stall by a fifth, and it adds no harm of the same or a worse
-// Rank.
+// Measures the target in both runs, and asks help_of(). The target of a harm is the part with the
+// causes of the repair. A repetition proves nothing unless the same faults still hit, and the
+// clients do at least half of their former work.
 Effect effect_of(const Target& target, const check::Repair& repair, const RunResult& before,
                  const RunResult& after);
 

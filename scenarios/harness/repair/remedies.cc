@@ -92,19 +92,72 @@ int64_t largest_record(const Place& at) {
   return at.now > bytes + 1000 ? at.now : 2 * bytes;
 }
 
+// --- prices ---
+
+struct Price {
+  Change::Move move;
+  std::string_view setting;
+  std::string_view text;
+  bool needs_safe_writes = false;
+};
+
+constexpr std::string_view kExpels =
+    "a member that merely pauses is expelled, and its records are reprocessed";
+
+// clang-format off
+constexpr Price kPrices[] = {
+    {Change::kLower, "broker.session.timeout.ms", "a short pause or split of a broker then causes a failover", true},
+    {Change::kLower, "replica.lag.time.max.ms", "a briefly slow follower leaves the ISR, so writes are rejected sooner", true},
+    {Change::kLower, "request.timeout.ms", "requests to a slow broker are sent again, which adds to its load", true},
+    {Change::kLower, "session.timeout.ms", kExpels},
+    {Change::kShape, "group.consumer.session.timeout.ms", kExpels},
+    {Change::kLower, "group.share.record.lock.duration.ms", "the records of a slow or paused member are reprocessed by others"},
+    {Change::kLower, "transaction.timeout.ms", "a transaction is aborted if a leader loses power, so its records fail"},
+    {Change::kLower, "auto.commit.interval.ms", "the coordinator gets more commits, and some records are still reprocessed"},
+    {Change::kLower, "leader.imbalance.check.interval.seconds", "an unstable broker gets its partitions back sooner"},
+    {Change::kLower, "reconnect.backoff.max.ms", "a broker that restarts gets more connections at once"},
+    {Change::kLower, "metadata.max.age.ms", "the brokers get more Metadata requests"},
+    {Change::kLower, "linger.ms", "batches become smaller"},
+    {Change::kLower, "fetch.max.wait.ms", "an idle consumer sends more Fetch requests"},
+    {Change::kShape, "scheduled.rebalance.max.delay.ms", "each restart of a worker moves its tasks twice"},
+    {Change::kRaise, "broker.session.timeout.ms", "the failover of a dead broker takes longer"},
+    {Change::kRaise, "session.timeout.ms", "the partitions of a dead member wait longer"},
+    {Change::kRaise, "max.poll.interval.ms", "a hung member keeps its partitions, and delays a rebalance, for that long"},
+    {Change::kRaise, "group.share.record.lock.duration.ms", "the records of a dead member wait longer"},
+    {Change::kRaise, "delivery.timeout.ms", "it covers only an outage of that length, and failures are reported later"},
+    {Change::kRaise, "max.block.ms", "send() blocks the application for that long"},
+    {Change::kRaise, "transaction.timeout.ms", "a dead producer blocks read_committed consumers for that long"},
+    {Change::kRaise, "transactional.id.expiration.ms", "it covers only an idle time of that length"},
+    {Change::kRaise, "offsets.retention.minutes", "it covers only an absence of that length"},
+    {Change::kRaise, "retention.ms", "it needs more disk space, and covers only a delay of that length"},
+    {Change::kRaise, "message.timestamp.before.max.ms", "a wrong timestamp makes retention delete records too early or too late"},
+    {Change::kShape, "retention.bytes", "a consumer that falls further behind than this size skips records"},
+    {Change::kShape, "disk.capacity", "it holds a full retention only at this rate of writes"},
+};
+// clang-format on
+
+Change priced(Change change) {
+  for (const Price& each : kPrices)
+    if (each.move == change.move && each.setting == change.setting) {
+      change.price = each.text;
+      change.needs_safe_writes = each.needs_safe_writes;
+    }
+  return change;
+}
+
 // --- changes ---
 
 Change set(Change::Owner owner, std::string_view setting, std::string_view text) {
   return {Change::kSet, owner, setting, text};
 }
 Change lower(Change::Owner owner, std::string_view setting, Number number) {
-  return {Change::kLower, owner, setting, {}, std::move(number)};
+  return priced({Change::kLower, owner, setting, {}, std::move(number)});
 }
 Change raise(Change::Owner owner, std::string_view setting, Number number) {
-  return {Change::kRaise, owner, setting, {}, std::move(number)};
+  return priced({Change::kRaise, owner, setting, {}, std::move(number)});
 }
 Change shape(std::string_view setting, Change::Shape shape) {
-  return {.move = Change::kShape, .setting = setting, .shape = shape};
+  return priced({.move = Change::kShape, .setting = setting, .shape = shape});
 }
 Change companion(Change change) {
   change.is_companion = true;
@@ -150,11 +203,10 @@ std::vector<Remedy> for_losses() {
 }
 
 std::vector<Remedy> for_duplicates_and_failures() {
-  const Change in_flight = lower(kProducers, "max.in.flight.requests.per.connection", fixed(5));
   const Change patient = raise(kProducers, "delivery.timeout.ms", past_the_stall(120'000));
   const Change retries = raise(kProducers, "retries", fixed(INT32_MAX));
   return {
-      {kRetried, "", {set(kProducers, "enable.idempotence", "true"), set(kProducers, "acks", "all"), in_flight}},
+      {kRetried, "", changes_for_idempotence()},
       {kRetried, "", {lower(kProducers, "max.in.flight.requests.per.connection", fixed(1))}},
       {kAtLeastOnce, "", {set(kStreams, "processing.guarantee", "exactly_once_v2")}},
       {kUncommitted, "auto.commit.interval.ms", {lower(kConsumers, "auto.commit.interval.ms", fixed(500))}},
@@ -186,7 +238,6 @@ std::vector<Remedy> for_the_cluster() {
       {kNoQuorum, "", {controllers}},
       {kNoQuorum, "", {controllers, fewer}},
       {kNoLeader, "", {shape("replication.factor", &more_replicas)}},
-      {kNoLeader, "unclean.leader.election.enable", {set(kTopics, "unclean.leader.election.enable", "true")}, "", true},
       {kNoLeader, "leader.imbalance.check.interval.seconds", {lower(kCluster, "leader.imbalance.check.interval.seconds", fixed(10))}},
       {kNoLeader, "", {internal}},
       {kNoCoordinator, "", {internal}},
@@ -203,7 +254,7 @@ std::vector<Remedy> for_the_cluster() {
       {kDiskFull, "", {shape("disk.capacity", &larger_disks)}},
       {kRoundTrips, "num.replica.fetchers", {raise(kCluster, "num.replica.fetchers", times(4))}},
       {kTaskUnassigned, "scheduled.rebalance.max.delay.ms", {shape("scheduled.rebalance.max.delay.ms", &no_rebalance_delay)},
-       "a shorter scheduled.rebalance.max.delay.ms, at the price of more rebalances"},
+       "a shorter scheduled.rebalance.max.delay.ms"},
   };
 }
 
@@ -225,9 +276,7 @@ std::vector<Remedy> for_clients() {
       {kOpenTransaction, "", {lower(kTransactional, "transaction.timeout.ms", fixed(10'000))}},
       {kSlowReader, "", {shape("consumers", &twice_the_members)}},
       {kSlowReader, "", {shape("consumers", &four_times_the_members)}},
-      // A shorter timeout causes more retries, and each may store its records again.
-      {kClientWaits, "request.timeout.ms", {lower(kClients, "request.timeout.ms", fixed(5000)),
-                                            companion(set(kProducers, "enable.idempotence", "true"))}},
+      {kClientWaits, "request.timeout.ms", {lower(kClients, "request.timeout.ms", fixed(5000))}},
       {kClientWaits, "reconnect.backoff.max.ms", {lower(kClients, "reconnect.backoff.max.ms", fixed(1000))}},
       {kClientWaits, "metadata.max.age.ms", {lower(kClients, "metadata.max.age.ms", fixed(5000))}},
       {kClientWaits, "linger.ms", {lower(kProducers, "linger.ms", fixed(100))}},
@@ -242,15 +291,31 @@ std::vector<Remedy> for_clients() {
 
 }  // namespace
 
+const std::vector<Change>& changes_for_idempotence() {
+  static const std::vector<Change> kChanges = {
+      set(kProducers, "enable.idempotence", "true"), set(kProducers, "acks", "all"),
+      lower(kProducers, "max.in.flight.requests.per.connection", fixed(5)),
+      raise(kProducers, "retries",
+            [](const Place& at) { return at.now == 0 ? INT32_MAX : at.now; })};
+  return kChanges;
+}
+
+const std::vector<Remedy>& all_remedies() {
+  static const std::vector<Remedy> kTable = [] {
+    std::vector<Remedy> all;
+    for (const auto part : {for_losses, for_duplicates_and_failures, for_the_cluster, for_clients})
+      std::ranges::move(part(), std::back_inserter(all));
+    return all;
+  }();
+  return kTable;
+}
+
 std::vector<const Remedy*> remedies_for(check::Cause::Kind kind, std::string_view setting) {
-  static const std::vector<Remedy> kTable[] = {for_losses(), for_duplicates_and_failures(),
-                                               for_the_cluster(), for_clients()};
   std::vector<const Remedy*> rows;
-  for (const std::vector<Remedy>& part : kTable)
-    for (const Remedy& row : part)
-      if (row.kind == kind &&
-          (row.setting.empty() || row.setting == (setting.empty() ? kNoSetting : setting)))
-        rows.push_back(&row);
+  for (const Remedy& row : all_remedies())
+    if (row.kind == kind &&
+        (row.setting.empty() || row.setting == (setting.empty() ? kNoSetting : setting)))
+      rows.push_back(&row);
   return rows;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table that leads from the cause of a harm or stall to the settings that may repair it. `run`,
 // `review` and `reproduce` read it, and each simulates a candidate before it calls that a repair.
+// No row enables unclean elections, or lowers min.insync.replicas below kInSyncMin.
 #pragma once
 
 #include <functional>
@@ -12,6 +13,8 @@
 #include "scenarios/harness/schema/scenario.h"
 
 namespace faultline::scenarios {
+
+inline constexpr int kInSyncMin = 2;  // with a single replica, the next failure loses records
 
 // A cause, and what it has harmed.
 struct Trouble {
@@ -50,6 +53,9 @@ struct Change {
   Number number{};             // for kLower and kRaise
   Shape shape = nullptr;
   bool is_companion = false;  // it applies only to the clients that an earlier change has changed
+  std::string_view price{};   // what it costs in other failures
+  // It causes more failovers or retries, so it comes with the settings that make those harmless.
+  bool needs_safe_writes = false;
 };
 
 struct Remedy {
@@ -57,9 +63,11 @@ struct Remedy {
   std::string_view setting;  // of the cause; empty: any
   std::vector<Change> changes;
   std::string_view words{};
-  bool weakens_durability = false;
 };
 
+const std::vector<Remedy>& all_remedies();
+// Returns the changes without which a producer cannot be idempotent, and the one that enables it.
+const std::vector<Change>& changes_for_idempotence();
 // Returns the rows for a cause, the most likely first. `setting` has the name of Java's client.
 std::vector<const Remedy*> remedies_for(check::Cause::Kind kind, std::string_view setting);
 

@@ -65,6 +65,9 @@ bool more_members(const Trouble& trouble, int64_t factor, Repair& repair) {
         continue;
       if (!topic.replicas.empty()) return false;
       repair.sets.push_back(fmt::format("{}.partitions={}", path_of(topic), count));
+      repair.add_price(
+          "new partitions move keys, cannot be removed, and make a group with "
+          "auto.offset.reset=latest skip records");
     }
     add_words(fmt::format("{} members in group {}", count, group), repair);
     repair.sets.push_back(
@@ -112,9 +115,34 @@ bool more_replicas(const Trouble& trouble, Repair& repair) {
 
 bool two_copies_for_an_ack(const Trouble& trouble, Repair& repair) {
   for (const Topic* const topic : topics_of(trouble))
-    if (topic_integer(trouble.scenario, *topic, "min.insync.replicas") < 2)
-      set_config(*topic, "min.insync.replicas", 2, repair);
+    if (topic_integer(trouble.scenario, *topic, "min.insync.replicas") < kInSyncMin)
+      set_config(*topic, "min.insync.replicas", kInSyncMin, repair);
   return trouble.scenario.cluster.brokers.size() > 1;
+}
+
+bool safe_topics(const Trouble& trouble, Repair& repair) {
+  constexpr const char* kLeast = "min.insync.replicas";
+  constexpr const char* kUnclean = "unclean.leader.election.enable";
+  const Scenario& scenario = trouble.scenario;
+  std::vector<const Topic*> weak;
+  for (const Topic* const topic : topics_of(trouble)) {
+    if (topic->replication == 1) continue;
+    if (topic_boolean(scenario, *topic, kUnclean)) set_config(*topic, kUnclean, "false", repair);
+    if (topic_integer(scenario, *topic, kLeast) >= kInSyncMin) continue;
+    // Otherwise each restart would stop the writes.
+    if (topic->replication == kInSyncMin &&
+        !more_replicas({scenario, {}, {}, {topic->name}}, repair))
+      return false;
+    weak.push_back(topic);
+  }
+  const auto inherits = [&](const Topic* each) { return !each->config.contains(kLeast); };
+  if (trouble.topics.size() == scenario.topics.size() &&
+      std::ranges::count_if(weak, inherits) > 3) {
+    repair.sets.push_back(fmt::format("cluster.config.{}={}", kLeast, kInSyncMin));
+    std::erase_if(weak, inherits);
+  }
+  for (const Topic* const topic : weak) set_config(*topic, kLeast, kInSyncMin, repair);
+  return true;
 }
 
 // Without a count of the replicas that worked, it assumes that one too few did.
@@ -122,7 +150,7 @@ bool fewer_copies_for_an_ack(const Trouble& trouble, Repair& repair) {
   for (const Topic* const topic : topics_of(trouble)) {
     const int64_t now = topic_integer(trouble.scenario, *topic, "min.insync.replicas");
     const int64_t count = trouble.cause.working > 0 ? trouble.cause.working : now - 1;
-    if (count < 1 || count >= now) continue;
+    if (count < kInSyncMin || count >= now) continue;
     set_config(*topic, "min.insync.replicas", count, repair);
     repair.weakens_durability = true;
   }
@@ -157,19 +185,6 @@ bool more_retained_bytes(const Trouble& trouble, Repair& repair) {
   return true;
 }
 
-// A partition also keeps its active segment, and deleted ones for a while.
-bool retention_that_fits(const Trouble& trouble, Repair& repair) {
-  int64_t partitions = 0;
-  for (const Topic& topic : trouble.scenario.topics) partitions += topic.partitions;
-  const int64_t bytes =
-      trouble.scenario.cluster.disk.capacity / 4 / std::max<int64_t>(partitions, 1);
-  for (const Topic* const topic : topics_of(trouble)) {
-    if (topic_integer(trouble.scenario, *topic, "segment.bytes") > bytes) continue;
-    set_config(*topic, "retention.bytes", bytes, repair);
-  }
-  return true;
-}
-
 // --- machines ---
 
 bool dedicated_controllers(const Trouble& trouble, Repair& repair) {
@@ -188,12 +203,6 @@ bool dedicated_controllers(const Trouble& trouble, Repair& repair) {
                 : "three dedicated controllers outside these racks",
             repair);
   repair.sets.push_back(fmt::format(R"(cluster.controllers=["{}"])", fmt::join(names, R"(",")")));
-  return true;
-}
-
-bool larger_disks(const Trouble& trouble, Repair& repair) {
-  repair.sets.push_back("cluster.disk.capacity=" +
-                        format_size(4 * trouble.scenario.cluster.disk.capacity));
   return true;
 }
 

@@ -16,6 +16,9 @@ std::vector<const Topic*> topics_of(const Trouble& trouble);
 
 bool more_replicas(const Trouble& trouble, check::Repair& repair);
 bool two_copies_for_an_ack(const Trouble& trouble, check::Repair& repair);
+// Makes a failover harmless for the topics: it adds a third replica to two, requires two replicas
+// for an ack, and disables unclean elections. A topic with one replica has no failover.
+bool safe_topics(const Trouble& trouble, check::Repair& repair);
 bool fewer_copies_for_an_ack(const Trouble& trouble, check::Repair& repair);
 bool three_internal_replicas(const Trouble& trouble, check::Repair& repair);
 bool stamps_of_the_broker(const Trouble& trouble, check::Repair& repair);

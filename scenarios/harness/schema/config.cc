@@ -246,6 +246,14 @@ int64_t broker_integer(const Scenario& scenario, std::string_view name) {
   return metadata::config_integer(*def, *value);
 }
 
+bool topic_boolean(const Scenario& scenario, const Topic& topic, std::string_view name) {
+  const auto* def = metadata::find_config(metadata::topic_config_defs(), name);
+  ASSERT(def != nullptr);
+  const auto value =
+      metadata::topic_config(*def, lookup(topic.config), lookup(scenario.cluster.config));
+  return value && metadata::config_boolean(*def, *value);
+}
+
 int64_t topic_integer(const Scenario& scenario, const Topic& topic, std::string_view name) {
   const auto* def = metadata::find_config(metadata::topic_config_defs(), name);
   ASSERT(def != nullptr);

@@ -41,6 +41,7 @@ int64_t broker_integer(const Scenario& scenario, std::string_view name);
 // Returns a topic config: the value set for the topic, else the one set for the brokers under a
 // synonym, else the default.
 int64_t topic_integer(const Scenario& scenario, const Topic& topic, std::string_view name);
+bool topic_boolean(const Scenario& scenario, const Topic& topic, std::string_view name);
 // Returns the initial value of a topic config, followed by the value after each operation that
 // changes it.
 std::vector<int64_t> topic_integers(const Scenario& scenario, const Topic& topic,
