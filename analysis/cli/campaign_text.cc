@@ -14,6 +14,7 @@
 #include "analysis/search/shrink/signature.h"
 #include "model/check/properties.h"
 #include "model/check/rules.h"
+#include "scenarios/harness/schema/releases.h"
 
 namespace faultline::cli {
 namespace {
@@ -210,8 +211,16 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
   return counts;
 }
 
-report::OutcomeLines campaign_outcome(const report::RunCounts& counts,
+report::OutcomeLines campaign_outcome(const scenarios::Scenario& scenario, report::RunCounts counts,
                                       const search::Results& results) {
+  counts.older_defaults = older_defaults_text(scenario);
+  const auto reproduces = [&](const auto& each) {
+    return each.second.verdict == check::Verdict::kViolated &&
+           (each.second.is_expected || !results.symptom.empty());
+  };
+  if (scenario.expect.verdict == scenarios::Verdict::kViolated &&
+      std::ranges::none_of(results.outcomes, reproduces))
+    counts.not_reproduced = not_reproduced_text(scenario);
   report::OutcomeLines lines = outcome_of(counts);
   const auto command = [&](uint64_t seed) { return search::run_command(results, seed); };
   std::ranges::move(repair_lines(counts, command), std::back_inserter(lines));
@@ -224,7 +233,7 @@ std::string campaign_text(const scenarios::Scenario& scenario, const search::Res
   const std::vector<search::Line> lines = lines_of(scenario, results);
   const report::RunCounts counts = counts_of(lines, results, summary);
   std::string text =
-      outcome_text(campaign_outcome(counts, results), console) +
+      outcome_text(campaign_outcome(scenario, counts, results), console) +
       outcome_text(rules_warning(scenario), console) +
       fmt::format("{}  {}  {} seed{}, {}\n", console.styled(Style::kBold, "RUNS    "),
                   scenario.name, summary.runs, plural(summary.runs),

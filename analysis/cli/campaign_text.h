@@ -24,7 +24,7 @@ report::RunCounts counts_of(const std::vector<search::Line>& lines, const search
                             const search::Summary& summary);
 
 // Returns the harms with their causes, the result, and the command that simulates the repairs.
-report::OutcomeLines campaign_outcome(const report::RunCounts& counts,
+report::OutcomeLines campaign_outcome(const scenarios::Scenario& scenario, report::RunCounts counts,
                                       const search::Results& results);
 
 // Formats what was lost, whether promises were broken, the failures, what the clients experienced,

@@ -74,6 +74,7 @@ std::expected<Side, Exit> prepare(const CompareOptions& options, bool is_second,
   side.symptom = std::move(*symptom);
   side.results.seeds = seeds;
   side.results.file = file;
+  side.results.symptom = options.symptom;
   for (const std::string& set : sets) side.results.sets.push_back(shown_set(set));
   side.results.options = program_options(own_console);
   if (!options.other.empty()) side.name = file;
@@ -247,7 +248,7 @@ std::string side_text(std::string_view letter, const Side& side, const Console& 
   const report::RunCounts counts =
       counts_of(lines_of(side.scenario, side.results), side.results, side.summary);
   return fmt::format("  {}  {}\n", letter, side.name) +
-         outcome_text(campaign_outcome(counts, side.results), console, 5) +
+         outcome_text(campaign_outcome(side.scenario, counts, side.results), console, 5) +
          outcome_text({{"rules", report::rules_words(rules_name(side.scenario.rules))}}, console,
                       5);
 }

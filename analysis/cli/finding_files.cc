@@ -15,6 +15,7 @@
 #include "analysis/search/short_finding.h"
 #include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 
 namespace faultline::cli {
 
@@ -79,7 +80,7 @@ bool write_findings(const scenarios::Scenario& scenario, const search::Results& 
       const search::ShortFinding made = search::shorten(scenario, *outcome, found);
       if (!write_ticket(ticket, ticket_files(found, made, with_other_seeds(made.scenario, options)),
                         console) ||
-          !save(path, Content::kScenario, scenarios::to_json(made.scenario), console))
+          !save(path, Content::kScenario, scenarios::with_release(to_json(made.scenario)), console))
         return false;
     }
     if (prints)

@@ -11,6 +11,7 @@
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/outline.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/rule_sets.h"
 
 namespace faultline::cli {
@@ -68,6 +69,8 @@ Exit lint_file(const std::string& file, const LintOptions& options, const Consol
   } else if (!options.json) {
     console.print(fmt::format("{}  {}: {}\n", console.styled(Style::kGreen, "ok"), file,
                               summary(outcome.scenario)));
+    if (const std::string older = older_defaults_text(outcome.scenario); !older.empty())
+      console.print(fmt::format("    {}\n", wrapped(older, console.columns, 4)));
   }
   return Exit::kHeld;
 }

@@ -8,6 +8,7 @@
 #include "model/specs/replicas_schedule.h"
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 
 namespace faultline::cli {
 namespace {
@@ -22,7 +23,8 @@ Result<std::string> scenario_of(const sim::RunFile& run, model::RulesInForce rul
   const auto schedule = is_of_quorum ? model::quorum_schedule : model::replicas_schedule;
   for (uint64_t seed = 1; seed <= kSeedsMax; ++seed) {
     TRY_ASSIGN(const std::string text, schedule(run, model::RulesInForce::kAsInTheModel, seed));
-    const scenarios::ParseOutcome outcome = scenarios::parse_scenario(text, "schedule");
+    const scenarios::ParseOutcome outcome =
+        scenarios::parse_scenario(scenarios::with_release(text), "schedule");
     ASSERT(outcome.ok());
     const check::CheckReport report =
         scenarios::run_scenario(outcome.scenario, {.seed = seed}).report;
@@ -58,7 +60,7 @@ Exit model_schedule(const ModelOptions& options, const Console& console) {
         fmt::format("faultline model schedule: {}: {}\n", options.name, text.error().detail));
     return Exit::kBadUsage;
   }
-  console.print(*text);
+  console.print(scenarios::with_release(*text));
   return Exit::kHeld;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "analysis/cli/regression.h"
 
+#include <cmath>
+
 #include <fmt/format.h>
 
 #include "analysis/cli/files.h"
@@ -72,6 +74,24 @@ void judge_only_this(const check::Failure& failure, const check::CheckReport& re
   if (has_other) test.properties = std::move(judged);
 }
 
+// A change elsewhere can act like another seed. Returns a warning unless all of them have failed.
+std::string fragility_text(const shrink::Shrunk& shrunk, const std::string& path,
+                           const Console& console) {
+  if (shrunk.other_seeds > 0 && shrunk.failing_seeds == shrunk.other_seeds) return {};
+  // Without another failure, the share of failing seeds is unknown.
+  const double share = shrunk.failing_seeds == 0 ? 0.01
+                                                 : static_cast<double>(shrunk.failing_seeds) /
+                                                       static_cast<double>(shrunk.other_seeds + 1);
+  const auto count = static_cast<uint64_t>(std::ceil(std::log(0.01) / std::log(1 - share)));
+  const std::string text = fmt::format(
+      "This test {} on its seed, so an unrelated change can make it pass. {} seeds miss a bug that "
+      "{:.0f}% of them show only once in 100 times:",
+      shrunk.other_seeds == 0 ? "may depend" : "depends", count, 100 * share);
+  return fmt::format("  warning   {}\n            faultline check {} --seeds {}..{}{}\n",
+                     wrapped(text, console.columns, 12), shell_quoted(path), shrunk.scenario.seed,
+                     shrunk.scenario.seed + count - 1, permission_for(shrunk.scenario));
+}
+
 }  // namespace
 
 Exit write_test(const shrink::Shrunk& shrunk, const std::string& path, const Console& console) {
@@ -108,6 +128,7 @@ Exit write_test(const shrink::Shrunk& shrunk, const std::string& path, const Con
   console.print(fmt::format("  test      faultline check {} --seed {}{}\n            {}\n",
                             shell_quoted(path), test.seed, permission_for(test),
                             wrapped(text, console.columns, 12)));
+  console.print(fragility_text(shrunk, path, console));
   return Exit::kHeld;
 }
 

@@ -32,6 +32,7 @@
 #include "analysis/support/output/shell_text.h"
 #include "broker/runtime/client_settings.h"
 #include "scenarios/harness/schema/json_tree.h"
+#include "scenarios/harness/schema/releases.h"
 
 namespace faultline::cli {
 
@@ -302,7 +303,7 @@ bool add_service(review::Service service, const ReviewOptions& options, const Co
   without_warnings.passwords = nullptr;
   const auto replay = [&](const std::string& id, const std::string& scenario) {
     const std::string path = fmt::format("{}/{}.json", folder, id);
-    return save(path, Content::kScenario, scenario, without_warnings)
+    return save(path, Content::kScenario, scenarios::with_release(scenario), without_warnings)
                ? fmt::format("faultline run {} --allow-commands", shell_quoted(path))
                : "";
   };

@@ -17,6 +17,7 @@
 #include "analysis/search/shrink/signature.h"
 #include "analysis/support/output/shell_text.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/units.h"
 #include "scenarios/harness/schema/yaml_text.h"
 
@@ -85,6 +86,12 @@ std::string summary_text(const Past& past, const shrink::Shrunk& shrunk, double 
       size_text(shrunk.scenario), shrunk.runs, seconds, end);
   if (!shrunk.failure.because.empty())
     text += fmt::format("  kept      {}\n", wrapped(shrunk.failure.because, console.columns, 12));
+  text += shrunk.other_seeds == 0
+              ? "  seeds     no time was left to run other seeds\n"
+              : fmt::format("  seeds     also fails with {} of {} other seeds\n",
+                            shrunk.failing_seeds, shrunk.other_seeds);
+  if (const std::string older = older_defaults_text(past.scenario); !older.empty())
+    text += fmt::format("  defaults  {}\n", wrapped(older, console.columns, 12));
   if (!shrunk.is_lasting && shrunk.scenario.expect.verdict == scenarios::Verdict::kViolated)
     text += fmt::format("  remark    the run does not fail if it has {} more to settle\n",
                         scenarios::format_duration(shrink::kMoreTime));
@@ -114,6 +121,7 @@ Result<shrink::Shrunk> shrink_until(Clock::time_point end, const Past& past,
                 "the run does not show this symptom: " + symptom::to_string(*symptom));
   if (symptom) ask_for(*symptom, own);
   WaitingLine line(console, 0);
+  const Clock::duration reserve = (end - Clock::now()) / 10;  // for other seeds
   uint64_t runs = 0;
   std::string smallest = "the faults of the seed";
   own.keep_going = [&] {
@@ -122,7 +130,12 @@ Result<shrink::Shrunk> shrink_until(Clock::time_point end, const Past& past,
       return fmt::format("{} runs  {}  at most {} left", runs, smallest, span_text(left.count()));
     });
     ++runs;
-    return may_run();
+    return may_run() && Clock::now() < end - reserve;
+  };
+  // Slow runs, such as those of real programs, get fewer seeds.
+  own.may_try_seeds = [&, until = std::optional<Clock::time_point>()]() mutable {
+    if (!until) until = Clock::now() + 2 * reserve;
+    return may_run() && Clock::now() < *until;
   };
   bool has_shrunk = false;
   const bool is_kept = !options.out.empty() && is_rewritable(options.out);

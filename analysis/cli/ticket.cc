@@ -14,6 +14,7 @@
 #include "model/state/event_bus.h"
 #include "scenarios/harness/programs/applications.h"
 #include "scenarios/harness/programs/server_properties.h"
+#include "scenarios/harness/schema/releases.h"
 #include "sim/trace/print.h"
 
 namespace faultline::cli {
@@ -156,7 +157,7 @@ TicketFiles ticket_files(const search::Diagnosis& found, const search::ShortFind
   Passwords passwords;
   passwords.add_scenario(scenario);
   for (auto& [name, text] : files) text = passwords.masked(std::move(text));
-  files["scenario.json"] = to_json(scenario);
+  files["scenario.json"] = scenarios::with_release(to_json(scenario));
   files["run.flrun"] = made.played.run.text();
   return files;
 }

@@ -20,6 +20,7 @@
 #include "scenarios/harness/repair/candidates.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/units.h"
 
 namespace faultline::incident {
@@ -567,6 +568,7 @@ Result<Stage> set_up(const Story& story, const Understood& understood, const Ask
   scenario["clients"] = std::move(clients);
   std::vector<scenarios::Override> sets;
   for (const std::string& set : asked.sets) sets.push_back(scenarios::parse_override(set));
+  scenario["written_by"] = std::string(scenarios::this_release());
   scenarios::ParseOutcome parsed = scenarios::parse_scenario(scenario.dump(), "the stage", sets);
   if (!parsed.ok()) return fail(ErrorCode::kCorrupt, parsed.to_string());
   stage.scenario = std::move(parsed.scenario);

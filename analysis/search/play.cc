@@ -18,6 +18,7 @@
 #include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/schema/json_tree.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/software.h"
 #include "sim/trace/print.h"
 #include "sim/trace/run_file.h"
@@ -121,7 +122,7 @@ Slice record_run(const scenarios::Scenario& scenario, scenarios::RunResult& resu
                     .more = {}};
   for (const auto& [name, node] : scenarios::number_nodes(result.played))
     info.more.emplace_back(sim::node_key(node.value), name);
-  info.more.emplace_back(sim::kHasNetworkModels, "yes");
+  info.more.emplace_back(sim::kWrittenBy, scenarios::this_release());
   for (const std::string& signature : shrink::signatures_of(result.report))
     info.more.emplace_back("finding", signature);
   if (const std::optional<check::Failure> failure = failure_of(result, options)) {

@@ -56,6 +56,19 @@ const Stall* stall_of(const PropertyResult& property, const Finding& finding,
   return found == report.stalls.end() ? nullptr : &*found;
 }
 
+// A timeout says only that a client has waited. Adds why, from its longest stall with failures.
+void add_wait(const std::string& client, const CheckReport& report, Failure& failure) {
+  const auto stall = std::ranges::find_if(report.stalls, [&](const Stall& each) {
+    return each.members.contains(client) && each.refused + each.in_doubt > 0;
+  });
+  if (stall == report.stalls.end() || !stall->cause() || stall->cause().kind == Cause::kDenied)
+    return;
+  const Failure own = failures_of({}, *stall).front();
+  failure.wait = own.cause;
+  failure.other_causes = own.other_causes;
+  failure.because += ", while " + own.because;
+}
+
 }  // namespace
 
 bool is_of_progress(std::string_view property) {
@@ -88,6 +101,8 @@ Failures failures_of(const std::string& effect, const HarmKind& kind, const Chec
         failure.cause += end_of(client);
       else if (kind.count == &Harm::refused)
         failure.cause += errors_in(each.cause.text);
+      if (kind.count == &Harm::refused || kind.count == &Harm::clients_ended)
+        add_wait(client.name, report, failure);
     }
   return all;
 }

@@ -23,6 +23,7 @@ struct Failure {
   std::string because{};  // the cause in words
   std::set<Cause::Kind> other_causes{};  // of a stall
   int64_t amount = 0;                    // of a symptom
+  std::string wait{};                    // the cause of the stall in which a timeout has passed
 };
 using Failures = std::vector<Failure>;
 

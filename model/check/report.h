@@ -28,8 +28,10 @@ struct CheckReport {
   Verdict verdict = Verdict::kUnknown;  // only decide() sets this and `why_unknown`
   std::string why_unknown;
   std::vector<std::string> doubts;  // what keeps the run from proving anything; the gravest first
-  std::string untested;  // why a complete run has tested no promise of the brokers; or empty
-  std::string rules;     // the key `rules` of the scenario; empty if there is no scenario
+  std::string untested;        // why a complete run has tested no promise of the brokers; or empty
+  std::string rules;           // the key `rules` of the scenario; empty if there is no scenario
+  std::string older_defaults;  // that apply, in words; or empty
+  std::string not_reproduced;  // the expected violation that has not happened; or empty
   std::vector<PropertyResult> properties;
   std::vector<MeasuredLimit> limits;
   Account account;            // of the clients that the options name

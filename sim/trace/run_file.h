@@ -21,8 +21,8 @@
 
 namespace faultline::sim {
 
-// A key of RunInfo::more. Runs without it are from 0.5.1 or earlier, which had only one network.
-inline constexpr std::string_view kHasNetworkModels = "has network models";
+// A key of RunInfo::more: the release whose defaults the scenario has.
+inline constexpr std::string_view kWrittenBy = "written by";
 
 struct RunInfo {
   std::string scenario;  // makes the run repeatable from this file alone

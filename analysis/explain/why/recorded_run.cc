@@ -10,6 +10,7 @@
 #include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/programs/applications.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 #include "sim/trace/print.h"
 
 namespace faultline::why {
@@ -42,7 +43,7 @@ sim::RunFile to_run_file(const scenarios::Scenario& scenario, scenarios::RunResu
   info.verdict = std::string(to_string(result.report.verdict));
   for (const auto& [name, node] : scenarios::number_nodes(result.played))
     info.more.emplace_back(sim::node_key(node.value), name);
-  info.more.emplace_back(sim::kHasNetworkModels, "yes");
+  info.more.emplace_back(sim::kWrittenBy, scenarios::this_release());
   if (branch) {
     info.more.emplace_back(kTurnedAt, std::to_string(branch->at.ns));
     info.more.emplace_back(kTurnedTo, std::to_string(branch->seed));
@@ -58,15 +59,13 @@ sim::RunFile record_run(const scenarios::Scenario& scenario, const scenarios::Ru
 }
 
 std::string scenario_text_of(const sim::RunInfo& run) {
-  const auto is_mark = [](const auto& each) { return each.first == sim::kHasNetworkModels; };
-  if (std::ranges::any_of(run.more, is_mark)) return run.scenario;
-  std::vector<scenarios::Override> models;
-  scenarios::ParseOutcome parsed = scenarios::parse_scenario(run.scenario, "scenario");
-  for (const scenarios::Cluster& site : parsed.scenario.sites)
-    models.push_back({"sites." + site.site + ".network.model", "jittery"});
-  if (models.empty()) models.push_back({"cluster.network.model", "jittery"});
-  parsed = scenarios::parse_scenario(run.scenario, "scenario", models);
-  return parsed.ok() ? to_json(parsed.scenario) : run.scenario;
+  std::string_view release = "0.5.1";
+  for (const auto& [key, value] : run.more) {
+    if (key == "has network models") release = "0.6.0";
+    if (key == sim::kWrittenBy) release = value;
+  }
+  return release == scenarios::this_release() ? run.scenario
+                                              : scenarios::with_release(run.scenario, release);
 }
 
 Result<scenarios::Scenario> scenario_of(const sim::RunFile& run, const std::string& name) {

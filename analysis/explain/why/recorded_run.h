@@ -35,7 +35,7 @@ Result<sim::RunFile> with_events(sim::RunFile run,
 
 // Returns the scenario of a run. Errors use `name` as the name of the file.
 Result<scenarios::Scenario> scenario_of(const sim::RunFile& run, const std::string& name);
-// Returns its text. A run of 0.5.1 or earlier gets the network of those releases.
+// Returns its text. If an earlier release has recorded the run, the text names that release.
 std::string scenario_text_of(const sim::RunInfo& run);
 
 }  // namespace faultline::why

@@ -15,6 +15,7 @@
 #include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 
 namespace faultline::shrink {
 namespace {
@@ -103,7 +104,7 @@ Result<std::string> wanted_signature(const Scenario& scenario, const check::Chec
 bool is_same_failure(const check::Failure& wanted, const check::Failures& before,
                      const check::Failures& now) {
   const auto is_it = [&](const check::Failure& each) {
-    return each.is_like(wanted) && 2 * each.amount >= wanted.amount &&
+    return each.is_like(wanted) && each.wait == wanted.wait && 2 * each.amount >= wanted.amount &&
            std::ranges::includes(wanted.other_causes, each.other_causes);
   };
   const auto is_known = [&](const check::Failure& each) {
@@ -171,6 +172,18 @@ class Likeness {
   std::string because_;
 };
 
+void try_other_seeds(const FindFailures& failures, const std::function<bool()>& may_run,
+                     Shrunk& shrunk) {
+  while (shrunk.other_seeds < kOtherSeeds && may_run()) {
+    const scenarios::RunResult run =
+        run_scenario(shrunk.scenario, {.seed = shrunk.scenario.seed + shrunk.other_seeds + 1,
+                                       .goes_on = [&](const auto&) { return may_run(); }});
+    if (run.stopped_because.ends_with("interrupted")) return;
+    ++shrunk.other_seeds;
+    shrunk.failing_seeds += failures(shrunk.scenario, run).empty() ? 0 : 1;
+  }
+}
+
 void say_what_is_expected(const std::string& signature, Scenario& scenario) {
   scenario.expect = scenario.expect.limits();
   // A permitted loss or a note, not a violation.
@@ -185,6 +198,7 @@ void say_what_is_expected(const std::string& signature, Scenario& scenario) {
 
 std::string to_text(const Scenario& scenario) {
   Scenario plain = scenario;
+  plain.written_by = scenarios::this_release();
   for (size_t i = 0; i < plain.faults.timeline.size(); ++i) {
     scenarios::Fault& fault = plain.faults.timeline[i];
     if (fault.id == static_cast<int64_t>(i) + 1) fault.id = 0;
@@ -254,6 +268,7 @@ Result<Shrunk> shrink(const Scenario& scenario, const scenarios::RunResult& run,
   shrunk.report = has_failed ? oracle.report() : run.report;
   shrunk.runs = oracle.runs();
   shrunk.is_minimal = !oracle.is_stopped();
+  if (options.may_try_seeds) try_other_seeds(failures, options.may_try_seeds, shrunk);
   return shrunk;
 }
 

@@ -21,6 +21,7 @@ namespace faultline::shrink {
 // Longer than the request and session timeouts of clients. Without such a margin, a scenario could
 // become so short that it fails only because a client is still waiting.
 inline constexpr Duration kMoreTime = seconds(60);
+inline constexpr uint64_t kOtherSeeds = 20;
 
 // Returns the failures of a run that are of interest, the worst first.
 using FindFailures =
@@ -42,6 +43,8 @@ struct ShrinkOptions {
   std::function<bool(const scenarios::Scenario&)> accepts;
   // Called after each success, with the scenario as it would be returned.
   std::function<void(std::string_view pass, const scenarios::Scenario&, uint64_t runs)> on_progress;
+  // If it is set, the result is run with the next kOtherSeeds seeds, while this returns true.
+  std::function<bool()> may_try_seeds{};
 };
 
 struct Shrunk {
@@ -56,6 +59,8 @@ struct Shrunk {
   // True if the run also fails when it has kMoreTime to settle. Then the smaller scenario does,
   // too.
   bool is_lasting = false;
+  uint64_t other_seeds = 0;    // with which the result was run
+  uint64_t failing_seeds = 0;  // of those
 };
 
 // Fails with kInvalidArgument if the run does not fail, or has no finding of this property.
@@ -66,6 +71,7 @@ Result<Shrunk> shrink(const scenarios::Scenario& scenario, const scenarios::RunR
                       const ShrinkOptions& options);
 
 // Formats a scenario as a person would write it: leaves out what follows from the rest.
+// It names this release.
 std::string to_text(const scenarios::Scenario& scenario);
 
 }  // namespace faultline::shrink

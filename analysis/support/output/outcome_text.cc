@@ -124,6 +124,17 @@ OutcomeLine result_line(const RunCounts& counts) {
   return {kResult, std::move(text), Mood::kGood};
 }
 
+// Adds RESULT, and the older defaults. A result other than a pass stays visible.
+void add_result_lines(const auto& runs, OutcomeLines& lines) {
+  OutcomeLine& result = lines.emplace_back(result_line(runs));
+  if (!runs.not_reproduced.empty())
+    result = {kResult,
+              fmt::format("not reproduced: {}{}", runs.not_reproduced,
+                          result.mood == Mood::kGood ? "" : "; " + result.text),
+              std::max(result.mood, Mood::kWarning)};
+  if (!runs.older_defaults.empty()) lines.push_back({"DEFAULTS", runs.older_defaults});
+}
+
 void withhold_praise(OutcomeLines& lines) {
   for (OutcomeLine& line : lines)
     if (line.mood == Mood::kGood) line.mood = Mood::kPlain;
@@ -209,7 +220,7 @@ OutcomeLines outcome_of(const check::CheckReport& report) {
   const auto warns = [](const OutcomeLine& line) { return line.mood == Mood::kWarning; };
   const bool has_warning = std::ranges::any_of(lines, warns);
   std::ranges::transform(report.limits, std::back_inserter(lines), limit_line);
-  lines.push_back(result_line(report));
+  add_result_lines(report, lines);
   if (report.has_harm() || has_warning) withhold_praise(lines);
   std::ranges::move(remarks_on(report), std::back_inserter(lines));
   // Commands that offer inputs or list results need no Kafka, and neither does their database.
@@ -255,7 +266,7 @@ OutcomeLines outcome_of(const RunCounts& counts) {
                     std::back_inserter(lines));
   std::ranges::move(stall_lines(counts), std::back_inserter(lines));
   std::ranges::move(harm_lines(counts), std::back_inserter(lines));
-  lines.push_back(result_line(counts));
+  add_result_lines(counts, lines);
   if (has_harm(counts)) withhold_praise(lines);
   for (const auto& [remark, runs] : counts.remarks)
     if (remark.starts_with("SCALE"))

@@ -81,6 +81,8 @@ struct RunCounts {
     HarmSummary summary{};
   };
   std::map<std::string_view, Worst> worst_harms{};  // by key
+  std::string older_defaults{};                     // these two are as in CheckReport, for all runs
+  std::string not_reproduced{};
 };
 
 // Returns the lines "try", "effect" and "price" of the best repair, or "tried" if none helps.

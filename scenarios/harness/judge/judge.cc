@@ -26,8 +26,10 @@
 #include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/programs/quorum_facts.h"
 #include "scenarios/harness/repair/candidates.h"
+#include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/rule_sets.h"
 #include "scenarios/harness/schema/scale.h"
 #include "scenarios/harness/schema/sites.h"
@@ -61,6 +63,10 @@ void give_verdict(const Scenario& scenario, check::CheckReport& report) {
   if (std::getenv("FAULTLINE_ASSERT_SUMS") != nullptr)
     ASSERT(std::ranges::all_of(report.account, &check::ClientAccount::is_even));
   check::decide(report);
+  report.older_defaults = older_defaults_text(scenario);
+  if (scenario.expect.verdict == Verdict::kViolated &&
+      (report.verdict != check::Verdict::kViolated || !is_as_expected(scenario, report)))
+    report.not_reproduced = not_reproduced_text(scenario);
 }
 
 static check::CheckSuite::Options options_of_model(const Scenario& scenario,

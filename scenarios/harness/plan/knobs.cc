@@ -200,6 +200,7 @@ Scenario with_settings(const Scenario& scenario, std::span<const Override> setti
   ParseOutcome outcome = parse_scenario(to_json(scenario), scenario.name, settings);
   ASSERT(outcome.ok());  // the settings come from draw_settings(), which draws valid ones
   outcome.scenario.host = scenario.host;
+  outcome.scenario.past = scenario.past;
   return with_own_topics(std::move(outcome.scenario));
 }
 

@@ -391,6 +391,11 @@ std::span<const Word> rule_words() { return kRules; }
 void describe(Visitor& v, Scenario& scenario) {
   v.constant({.name = "$schema", .doc = "Location of the JSON schema for editors; ignored."}, "");
   v.constant({.name = "version", .doc = "Version of this format."}, "1");
+  v.text({.name = "written_by",
+          .doc = "The release of Faultline that wrote this reproduction, such as \"0.6.0\". Its "
+                 "defaults apply.",
+          .default_text = "this release, or 0.6.0 for a name such as orders-shrunk"},
+         scenario.written_by, Names::kAnything);
   v.text({.name = "name",
           .doc = "Name of the scenario.",
           .default_text = "the file's name without .json"},

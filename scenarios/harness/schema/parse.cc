@@ -7,6 +7,7 @@
 #include "scenarios/harness/schema/plan_file.h"
 #include "scenarios/harness/schema/profile_file.h"
 #include "scenarios/harness/schema/reader.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/report.h"
 #include "scenarios/harness/schema/resolve.h"
 #include "scenarios/harness/schema/short_forms.h"
@@ -44,6 +45,7 @@ ParseOutcome parse_scenario(std::string_view bytes, std::string file_name,
     for (JsonMember* const cluster : clusters_in(parsed.root))
       apply_profile(cluster->value, file_name, read_profile, report);
     outcome.names_rules = parsed.root.find("rules") != nullptr;
+    outcome.scenario.past = restore_defaults(parsed.root, text, report);
     Places places;
     Reader reader(report, places);
     reader.begin(parsed.root);
@@ -52,6 +54,7 @@ ParseOutcome parse_scenario(std::string_view bytes, std::string file_name,
     outcome.scenario.cluster.profile.clear();  // the values of the profile have been merged
     read_worker_files(outcome.scenario, file_name, read_profile, places, report);
     resolve(outcome.scenario, file_name, places, report);
+    note_lost_defaults(outcome.scenario);
   }
   outcome.diagnostics = report.take(outcome.dropped);
   return outcome;

@@ -348,6 +348,14 @@ struct UserFiles {
   bool keeps_named = true;
 };
 
+// How the defaults of a file's release differ from today's; see releases.h.
+struct Provenance {
+  std::string release{};               // empty if the file is no reproduction
+  std::vector<std::string> kept{};     // the older defaults that apply, as values of --set
+  std::vector<std::string> changed{};  // in words: those that do not apply, but could
+  std::vector<std::string> lost{};     // in words: those that cannot apply
+};
+
 struct Scenario {  // NOLINT(misc-no-recursion): its parts have no parts
   std::string name;
   std::string notes;
@@ -378,6 +386,9 @@ struct Scenario {  // NOLINT(misc-no-recursion): its parts have no parts
   Expectation expect;
   std::string scale{};  // as JSON: "auto" or a number; empty: 1
   int64_t weight = 1;   // see scale_model()
+  // Empty, or this release: the loader has turned older defaults into explicit values.
+  std::string written_by{};
+  Provenance past{};  // not part of the file
 
   // Starts the commands of applications (run/applications.h); null: applications cannot run. It is
   // not part of the file, because a scenario must not be able to start programs by itself. It must

@@ -8,6 +8,7 @@
 #include "broker/base/assert.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/parse.h"
+#include "scenarios/harness/schema/releases.h"
 #include "scenarios/harness/schema/software.h"
 #include "scenarios/harness/schema/units.h"
 
@@ -232,6 +233,7 @@ void prune(JsonValue& value, const JsonValue& fallback) {
 
 JsonValue to_json_tree(const Scenario& scenario) {
   Scenario copy = scenario;
+  if (is_named_as_reproduction(copy)) copy.written_by = this_release();
   Scenario blank;
   blank.faults.random.quiet_after = blank.time;
   Writer actual(Writer::Mode::kPruned);
