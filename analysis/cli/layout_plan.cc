@@ -20,6 +20,14 @@ Exit layout_plan(const LayoutOptions& options, const Console& console) {
   const std::vector<std::string> assumed = layout::assumptions(options.sizing, *sizing);
   console.print(options.json ? sizing_json(*needs, *sizing, assumed)
                              : sizing_text(*needs, *sizing, assumed));
+  if (!options.json) {
+    const std::string command =
+        creation_command(*sizing, options.out.empty() ? "plan.json" : options.out);
+    console.print(fmt::format(
+        "\nto create the topic as planned (brokers take turns among the racks){}:\n  {}\n",
+        options.out.empty() && command.contains("plan.json") ? ",\nadd -o plan.json, and run" : "",
+        command));
+  }
   if (options.out.empty()) return Exit::kHeld;
   const layout::Cluster& cluster = sizing->cluster;
   const std::string text = layout::layout_json(cluster, cluster.lists, cluster.is_alive);

@@ -10,5 +10,5 @@ faultline_library(
   HDRS asked.h asked_plan.h compare.h copying.h crossing.h disks.h explain.h findings.h grow.h health.h latency.h leadership.h move_script.h obstacle.h overlay.h page.h page_style.h parts.h plan.h prices.h
        promise.h propose.h replace.h restarts.h risk.h score.h sizing.h verdict.h words.h
   DEPS faultline_base faultline_kernel faultline_layout_read faultline_placement faultline_queueing faultline_reliability
-       faultline_profiles faultline_report_text faultline_shell_text faultline_units
+       faultline_profiles faultline_report_text faultline_shell_text faultline_stripes faultline_units
   PRIVATE_LIBS nlohmann_json::nlohmann_json)

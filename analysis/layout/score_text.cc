@@ -75,6 +75,15 @@ std::string broker_table(const Cluster& cluster, const Score& score) {
                       most > score.replicas_best && score.replicas_best > 0
                           ? fmt::format("but {} in the most balanced layout", score.replicas_best)
                           : "and no layout has fewer");
+  const auto busiest =
+      std::ranges::max_element(score.brokers, {}, [](const auto& each) { return each.leaders; });
+  const auto led = static_cast<double>(busiest->leaders);
+  const double even = static_cast<double>(cluster.partitions.size()) / alive;
+  if (led >= even + 1 && led > 1.2 * even)
+    text += fmt::format(
+        "  the leaders are uneven: broker {} leads {:.2f} times the mean;\n  `layout propose "
+        "--leaders even` balances them as far as the replicas allow\n",
+        cluster.brokers[static_cast<size_t>(busiest - score.brokers.begin())], led / even);
   return text;
 }
 

@@ -8,6 +8,7 @@
 
 #include "analysis/layout/read/draft.h"
 #include "analysis/layout/words.h"
+#include "broker/metadata/stripes.h"
 #include "model/placement/spread.h"
 
 namespace faultline::layout {
@@ -156,15 +157,35 @@ std::vector<int32_t> leaders_at_worst(const placement::ReplicaLists& lists, uint
   return leaders;
 }
 
-void add_peak(const Needs& needs, Sizing& sizing) {
-  const Cluster& cluster = sizing.cluster;
-  sizing.outage = promised_outage(cluster);
+queueing::Load peak_of(const Needs& needs, const Cluster& cluster, const Outage& outage) {
   const queueing::Loads loads(cluster.lists, cluster.states,
                               traffic_of(cluster, needs.consumers, needs.prices), cluster.is_alive);
-  queueing::Load& peak = sizing.peak;
-  for (const queueing::Load& load : loads.without(sizing.outage.down))
+  queueing::Load peak;
+  for (const queueing::Load& load : loads.without(outage.down))
     peak = {std::max(peak.in, load.in), std::max(peak.out, load.out),
             std::max(peak.written, load.written), std::max(peak.processor, load.processor)};
+  return peak;
+}
+
+void add_peak_in_kafka(const Needs& needs, Sizing& sizing) {
+  constexpr size_t kDraws = 20;
+  Cluster cluster = sizing.cluster;
+  std::vector<metadata::StripeBroker> brokers;
+  for (const uint32_t rack : cluster.rack_of)
+    brokers.push_back({static_cast<int32_t>(brokers.size()), cluster.racks[rack]});
+  std::array<queueing::Load, kDraws> peaks;
+  for (size_t draw = 0; draw < kDraws; ++draw) {
+    const auto lists =
+        metadata::place_in_stripes(brokers, sizing.partitions, needs.replication, draw);
+    for (size_t i = 0; i < lists.size(); ++i) std::ranges::copy(lists[i], cluster.lists[i].begin());
+    peaks[draw] = peak_of(needs, cluster, promised_outage(cluster));
+  }
+  using queueing::Load;
+  for (const auto use : {&Load::in, &Load::out, &Load::written, &Load::processor}) {
+    std::ranges::sort(peaks, {}, use);
+    sizing.peak_in_kafka.*use = (peaks[kDraws / 2 - 1].*use + peaks[kDraws / 2].*use) / 2;
+  }
+  sizing.disk_used_in_kafka = sizing.peak_in_kafka.written * needs.retention_seconds;
 }
 
 // Returns the load of a survivor if all of them share it evenly.
@@ -384,25 +405,29 @@ Result<Sizing> size_cluster(const Needs& asked) {
   if (!sizing) return sizing;
   sizing->alternatives = alternatives_to(needs, *sizing);
   add_notes(needs, *sizing);
-  add_peak(needs, *sizing);
+  sizing->outage = promised_outage(sizing->cluster);
+  sizing->peak = peak_of(needs, sizing->cluster, sizing->outage);
+  add_peak_in_kafka(needs, *sizing);
   add_controllers(needs, sizing->cluster);
   sizing->cluster.fill_retention();
   sizing->replacement = slowest_replacement(sizing->cluster, needs.consumers, needs.capacity);
   return sizing;
 }
 
-std::vector<std::pair<std::string_view, double>> peak_uses(const Needs& needs,
-                                                           const Sizing& sizing) {
+std::vector<std::pair<std::string_view, double>> peak_uses(const Needs& needs, const Sizing& sizing,
+                                                           bool kafka_places) {
   using queueing::Resource;
+  const queueing::Load& peak = kafka_places ? sizing.peak_in_kafka : sizing.peak;
   std::vector<std::pair<std::string_view, double>> uses;
   const auto add = [&](Resource resource, double used, double limit) {
     if (limit > 0) uses.emplace_back(resource_name(resource), used / limit);
   };
-  add(Resource::kNetworkIn, sizing.peak.in, needs.capacity.network);
-  add(Resource::kNetworkOut, sizing.peak.out, needs.capacity.network);
-  add(Resource::kDisk, sizing.peak.written, needs.capacity.disk);
-  add(Resource::kProcessor, sizing.peak.processor, needs.capacity.processors);
-  add(Resource::kDiskSpace, sizing.disk_used, sizing.disk_size);
+  add(Resource::kNetworkIn, peak.in, needs.capacity.network);
+  add(Resource::kNetworkOut, peak.out, needs.capacity.network);
+  add(Resource::kDisk, peak.written, needs.capacity.disk);
+  add(Resource::kProcessor, peak.processor, needs.capacity.processors);
+  add(Resource::kDiskSpace, kafka_places ? sizing.disk_used_in_kafka : sizing.disk_used,
+      sizing.disk_size);
   return uses;
 }
 

@@ -77,6 +77,9 @@ struct Sizing {
   queueing::Headroom headroom_after_failure;  // the worst one that it must survive, if any
   Outage outage;                              // the one that a run of the plan plays
   queueing::Load peak;                        // the highest use of each resource in that outage
+  // The same and `disk_used` if Kafka places the replicas, as the medians of 20 placements.
+  queueing::Load peak_in_kafka{};
+  double disk_used_in_kafka = 0;
   std::optional<Refill> replacement;
   Crossing crossing;
   Bill bill;
@@ -89,8 +92,11 @@ struct Sizing {
 Result<Sizing> size_cluster(const Needs& needs);
 
 // Returns the share of each resource that `peak` takes, by the name of the resource.
-std::vector<std::pair<std::string_view, double>> peak_uses(const Needs& needs,
-                                                           const Sizing& sizing);
+std::vector<std::pair<std::string_view, double>> peak_uses(const Needs& needs, const Sizing& sizing,
+                                                           bool kafka_places = false);
+// Returns the command that creates the topic as planned. If there is a `file` with the plan, and
+// the list of replicas is long, the command reads it from there.
+std::string creation_command(const Sizing& sizing, const std::string& file = {});
 
 // Returns the state to which `peak` applies, e.g. "with a rack down".
 std::string outage_text(const Sizing& sizing);

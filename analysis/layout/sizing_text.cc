@@ -8,6 +8,7 @@
 
 #include "analysis/layout/sizing.h"
 #include "analysis/layout/words.h"
+#include "analysis/support/output/shell_text.h"
 
 namespace faultline::layout {
 namespace {
@@ -30,9 +31,9 @@ std::string controllers_text(const Cluster& cluster) {
                      cluster.configuration.voters.size(), listed(racks));
 }
 
-std::string load_text(const Needs& needs, const Sizing& sizing) {
+std::string load_text(const Needs& needs, const Sizing& sizing, bool kafka_places) {
   std::vector<std::string> uses;
-  for (const auto& [name, use] : peak_uses(needs, sizing))
+  for (const auto& [name, use] : peak_uses(needs, sizing, kafka_places))
     uses.push_back(fmt::format("{} {}", resource_title(name), use_percent(use)));
   return fmt::format("{}: {}", outage_text(sizing), fmt::join(uses, ", "));
 }
@@ -77,6 +78,22 @@ std::string outage_text(const Sizing& sizing) {
   return fmt::format("with {} down", rack ? "a rack" : counted(down.size(), "broker"));
 }
 
+std::string creation_command(const Sizing& sizing, const std::string& file) {
+  constexpr size_t kPastedMax = 400;
+  const Cluster& cluster = sizing.cluster;
+  std::string lists;
+  for (size_t i = 0; i < cluster.lists.size(); ++i)
+    for (const char* separator = i == 0 ? "" : ","; const uint32_t broker : cluster.lists[i])
+      lists += std::exchange(separator, ":") + std::to_string(cluster.brokers[broker]);
+  if (!file.empty() && lists.size() > kPastedMax)
+    lists = fmt::format(R"sh("$(jq -r '[.partitions[].replicas | join(":")] | join(",")' {})")sh",
+                        shell_quoted(file));
+  return fmt::format(
+      "kafka-topics.sh --bootstrap-server HOST:9092 --create --topic {} \\\n    --config "
+      "min.insync.replicas={} --replica-assignment \\\n    {}",
+      cluster.topics.front().name, cluster.topics.front().min_insync, lists);
+}
+
 std::string sizing_headline(const Sizing& sizing) {
   std::string text =
       fmt::format("{} with disks of {}, {} a month", counted(sizing.brokers, "broker"),
@@ -119,7 +136,10 @@ std::vector<std::pair<std::string_view, std::string>> sizing_rows(
         fmt::format("with {} down, {:.1f} times ({})",
                     needs.survive_rack ? "a rack or a broker" : counted(needs.survive, "broker"),
                     room.factor, use_text(room)));
-  row("load", load_text(needs, sizing));
+  row("load", load_text(needs, sizing, /*kafka_places=*/false));
+  row("if Kafka places",
+      load_text(needs, sizing, /*kafka_places=*/true) +
+          " (median of 20 placements); all other rows need the planned replicas");
   row("failures", failures_text(needs, sizing));
   if (sizing.replacement)
     row("replacement",
@@ -189,6 +209,9 @@ std::string sizing_json(const Needs& needs, const Sizing& sizing,
     json["headroom_after_failure"] = {{"factor", room.factor},
                                       {"resource", resource_name(room.resource)}};
   for (const auto& [name, use] : peak_uses(needs, sizing)) json["use"][name] = use;
+  for (const auto& [name, use] : peak_uses(needs, sizing, /*kafka_places=*/true))
+    json["use_if_kafka_places"][name] = use;
+  json["create_topic"] = creation_command(sizing);
   json["replacement_seconds"] = nullptr;
   if (sizing.replacement) json["replacement_seconds"] = sizing.replacement->time.seconds;
   json["alternatives"] = nlohmann::ordered_json::array();

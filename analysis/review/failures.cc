@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "analysis/deployment/scenario.h"
-#include "broker/groups/group_place.h"
+#include "scenarios/harness/plan/aimed_faults.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/parse.h"
 
@@ -107,6 +107,7 @@ class Stage {
     int most = 0;
     for (const scenarios::Broker& broker : cluster.brokers)
       most = std::max(most, ++racks[broker.rack]);
+    scenario_.placement = scenarios::Placement::kLegacy;    // Kafka's might spare the failing node
     coordinators_ = most * static_cast<int>(racks.size());  // then each broker leads one at least
     cluster.config["offsets.topic.num.partitions"] =
         cluster.config["transaction.state.log.num.partitions"] = std::to_string(coordinators_);
@@ -148,7 +149,7 @@ class Stage {
     std::set<int32_t> covered;
     for (int number = 1; std::ssize(covered) < coordinators_; ++number) {
       const std::string key = fmt::format("probe_{}", number);
-      if (!covered.insert(groups::partition_of_group(key, coordinators_)).second) continue;
+      if (!covered.insert(place_of_key(scenario_)(key, coordinators_)).second) continue;
       if (failure_.is_outage()) add_reader(key, kFailsAt + seconds(15));
       if (!sample_.has_transactions()) continue;
       Settings config = *std::ranges::find_if(sample_.producers, [](const Settings& each) {

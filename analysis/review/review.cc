@@ -104,7 +104,7 @@ class Inquest {
       std::erase_if(own.blames, [&](const Blame& each) { return each.harm != harm.kind->key; });
       return repairs_for_notes(review_.deployment, sample_, own).empty();
     });
-    std::ranges::stable_sort(others_, {}, rank_of);
+    std::ranges::sort(others_, {}, [](const Harm& each) { return std::pair(rank_of(each), each); });
     const std::map<size_t, Trial> trials = replay(others_, {});
     std::erase_if(others_, [&](const Harm& each) {
       return toll_in(trials.at(each.trial), each).target == 0;

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -35,6 +36,13 @@ struct GroupSubscriber {
   // For the sticky assignors: partitions that the member last owned, and their generation.
   std::vector<TopicPartition> owned{};
   int32_t generation = -1;
+  std::string rack{};  // client.rack
+};
+
+struct AssignorOptions {
+  // The range and sticky assignors prefer a member in the rack of a replica (KIP-881).
+  std::map<TopicPartition, std::set<std::string>> replica_racks{};
+  bool spreads_as_java = true;  // see ClientRules
 };
 
 using GroupAssignment = std::map<std::string, std::vector<TopicPartition>>;  // by member id
@@ -44,6 +52,7 @@ using GroupAssignment = std::map<std::string, std::vector<TopicPartition>>;  // 
 // unassigned at first: the old owner revokes it and rejoins, and the next rebalance assigns it.
 GroupAssignment assign_partitions(Assignor assignor,
                                   const std::map<std::string, int32_t>& partition_counts,
-                                  std::span<const GroupSubscriber> members);
+                                  std::span<const GroupSubscriber> members,
+                                  const AssignorOptions& options = {});
 
 }  // namespace faultline::client

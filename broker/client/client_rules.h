@@ -28,6 +28,9 @@ struct ClientRules {
   // librdkafka 1.9).
   bool forget_offsets_given_up = true;
 
+  // Not a safety rule. Without it, a client spreads its load as it did until 0.6.0.
+  bool spreads_as_java = true;
+
   bool operator==(const ClientRules&) const = default;
 };
 

@@ -80,6 +80,16 @@ const PartitionLeader* Cluster::last_known_leader(const std::string& name,
   return found == topics_.end() ? nullptr : leader_in(found->second.partitions, partition);
 }
 
+std::map<TopicPartition, std::set<std::string>> Cluster::replica_racks(
+    const std::string& name) const {
+  std::map<TopicPartition, std::set<std::string>> racks;
+  const auto found = topics_.find(name);
+  if (found == topics_.end()) return racks;
+  for (int32_t i = 0; i < std::ssize(found->second.partitions); ++i) racks[{name, i}];
+  for (const auto& [partition, rack] : found->second.racks) racks[{name, partition}].insert(rack);
+  return racks;
+}
+
 Connection* Cluster::usable_connection_to(int32_t broker_id) const {
   const auto broker = brokers_.find(broker_id);
   if (broker == brokers_.end()) return nullptr;
@@ -162,8 +172,11 @@ Task<Result<const Cluster::Topic*>> Cluster::topic(std::string name) {
 
 void Cluster::learn(const wire::MetadataResponse& response) {
   ++changes_;
-  for (const auto& broker : response.brokers)
+  std::map<int32_t, std::string_view> racks;
+  for (const auto& broker : response.brokers) {
     brokers_[broker.node_id] = Endpoint{broker.host, static_cast<uint16_t>(broker.port)};
+    if (broker.rack) racks[broker.node_id] = *broker.rack;
+  }
   for (const auto& topic : response.topics) {
     if (!topic.name) continue;
     // Until a broker reports that the topic does not exist, old metadata is better than none.
@@ -174,12 +187,16 @@ void Cluster::learn(const wire::MetadataResponse& response) {
     known.id = topic.topic_id;
     known.learned_at = env_.clock.now();
     known.is_stale = false;
+    known.racks.clear();
     known.partitions.resize(topic.partitions.size());
     for (const auto& partition : topic.partitions) {
       const int32_t index = partition.partition_index;
       // A broker may list partitions in any order, but every index must be less than their number.
       if (index < 0 || index >= static_cast<int32_t>(topic.partitions.size())) continue;
       known.partitions[index] = later_leader(known.partitions[index], partition);
+      for (const int32_t node : partition.replica_nodes)
+        if (const auto rack = racks.find(node); rack != racks.end())
+          known.racks.emplace_back(index, rack->second);
     }
   }
 }

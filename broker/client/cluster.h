@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -49,6 +50,8 @@ class Cluster {
   Connection* usable_connection_to(int32_t broker_id) const;
   // Like known_leader(), but also if the metadata is too old or was invalidated.
   const PartitionLeader* last_known_leader(const std::string& topic, int32_t partition) const;
+  // Returns the racks of the replicas whose brokers the topic's last metadata has listed.
+  std::map<TopicPartition, std::set<std::string>> replica_racks(const std::string& topic) const;
   // For a cluster that looks up no topics: copies the broker addresses that `other` knows.
   void learn_brokers_of(const Cluster& other) { brokers_ = other.brokers_; }
   // Takes the leader that a broker has named when it rejected a request (KIP-951). Returns whether
@@ -83,8 +86,9 @@ class Cluster {
   struct Topic {
     Uuid id;  // zero before Metadata 10
     Instant learned_at;
-    bool is_stale = false;                    // the next lookup asks a broker
-    std::vector<PartitionLeader> partitions;  // by partition index
+    bool is_stale = false;                               // the next lookup asks a broker
+    std::vector<PartitionLeader> partitions;             // by partition index
+    std::vector<std::pair<int32_t, std::string>> racks;  // of each replica, with its partition
   };
 
   bool is_fresh(const Topic& topic) const;

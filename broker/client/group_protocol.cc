@@ -61,6 +61,7 @@ Result<Message> parse_versioned(const Slice& bytes) {
 Slice encode_subscription(Assignor assignor, const GroupSubscriber& member) {
   wire::ConsumerProtocolSubscription subscription;
   subscription.topics = member.topics;
+  if (!member.rack.empty()) subscription.rack_id = member.rack;
   if (assignor == Assignor::kSticky) {
     StickyUserData data;
     data.previous_assignment = by_topic<std::vector<StickyUserData::TopicAssignment>>(member.owned);
@@ -79,6 +80,7 @@ Result<GroupSubscriber> decode_subscription(Assignor assignor, const Slice& byte
   TRY_ASSIGN(const auto subscription, parse_versioned<wire::ConsumerProtocolSubscription>(bytes));
   GroupSubscriber member;
   member.topics = subscription.topics;
+  member.rack = subscription.rack_id.value_or("");
   member.owned = flat(subscription.owned_partitions);
   member.generation = subscription.generation_id;
   if (assignor != Assignor::kSticky || !subscription.user_data) return member;

@@ -69,26 +69,16 @@ int32_t KeylessPartitioner::choose(int32_t partitions, bool is_batch_open, uint6
   ASSERT_OP(partitions, >, 0);
   if (!moves_on(partitions, is_batch_open)) return current_;
   bytes_ = 0;
+  const bool takes_any = waiting.empty() || std::ranges::max(waiting) < 0;
   if (strategy_ == KeylessStrategy::kRoundRobin) {
-    current_ = (current_ + 1) % partitions;
-  } else if (waiting.empty() || std::ranges::max(waiting) < 0) {
+    do current_ = (current_ + 1) % partitions;
+    while (!takes_any && waiting[static_cast<size_t>(current_)] < 0);
+  } else if (takes_any) {
     current_ = static_cast<int32_t>(draw % static_cast<uint64_t>(partitions));
   } else {
     current_ = pick_by_load(waiting, draw);
   }
   return current_;
-}
-
-std::vector<int32_t> range_assignment(int32_t partitions, int32_t members, int32_t member) {
-  ASSERT_OP(members, >, 0);
-  ASSERT(member >= 0 && member < members);
-  const int32_t each = partitions / members;
-  const int32_t extra = partitions % members;
-  const int32_t first = each * member + std::min(member, extra);
-  const int32_t count = each + (member < extra ? 1 : 0);
-  std::vector<int32_t> assigned;
-  for (int32_t i = 0; i < count; ++i) assigned.push_back(first + i);
-  return assigned;
 }
 
 }  // namespace faultline::client

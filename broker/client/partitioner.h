@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a producer chooses the partition of a record. A record with a key is placed by the murmur2
 // hash of the key exactly as in the Java client, so that both agree. Records without a key stay
-// with one partition for batch.size bytes (KIP-794), or go round robin. Consumers use
-// range_assignment().
+// with one partition for batch.size bytes (KIP-794), or go round robin.
 #pragma once
 
 #include <algorithm>
@@ -36,7 +35,8 @@ class KeylessPartitioner {
   bool moves_on(int32_t partitions, bool is_batch_open) const;
   // Returns the partition of the next record. `waiting` has the number of batches queued for each
   // partition, or -1 if it has no leader: the shorter the queue, the likelier the partition is
-  // chosen. If `waiting` is empty, all partitions are equally likely.
+  // chosen. If `waiting` is empty, all partitions are equally likely. Both strategies avoid the
+  // partitions without a leader, unless none has one.
   int32_t choose(int32_t partitions, bool is_batch_open, uint64_t draw,
                  std::span<const int32_t> waiting = {});
   void on_appended(int64_t bytes) { bytes_ += bytes; }
@@ -47,8 +47,5 @@ class KeylessPartitioner {
   int32_t current_ = -1;
   int64_t bytes_ = 0;  // since it became the current one
 };
-
-// Kafka's range assignment: returns the contiguous block of `partitions` for `member` of `members`.
-std::vector<int32_t> range_assignment(int32_t partitions, int32_t members, int32_t member);
 
 }  // namespace faultline::client

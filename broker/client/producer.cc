@@ -8,6 +8,7 @@
 #include "broker/env/deadline.h"
 #include "broker/history/clients.h"
 #include "broker/history/records.h"
+#include "broker/history/traffic.h"
 
 namespace faultline::client {
 
@@ -68,7 +69,7 @@ Task<Result<void>> Producer::send(ProducerRecord record, uint64_t tag) {
   if (!count)
     co_return refuse(record.topic, wire::to_string(KafkaError::kRequestTimedOut),
                      std::unexpected(count.error()));
-  if (memory_used_ + bytes > config_.buffer_memory) {
+  if (!config_.safety.spreads_as_java && memory_used_ + bytes > config_.buffer_memory) {
     const Result<void> freed = co_await wait_for_memory(bytes, deadline);
     if (!freed) co_return refuse(record.topic, kBufferExhausted, std::unexpected(freed.error()));
   }
@@ -76,7 +77,13 @@ Task<Result<void>> Producer::send(ProducerRecord record, uint64_t tag) {
   if (!partition)
     co_return refuse(record.topic, wire::to_string(KafkaError::kInvalidRequest),
                      std::unexpected(partition.error()));
-  append(partition_state({std::move(record.topic), *partition}), record, tag);
+  Partition& state = partition_state({std::move(record.topic), *partition});
+  if (const int64_t needed = memory_for(state, bytes);
+      memory_used_ + needed > config_.buffer_memory) {
+    const Result<void> freed = co_await wait_for_batch_memory(needed, deadline);
+    if (!freed) co_return refuse(state.id.topic, kBufferExhausted, std::unexpected(freed.error()));
+  }
+  append(state, record, tag);
   co_return Result<void>{};
 }
 
@@ -109,9 +116,27 @@ Result<int32_t> Producer::choose_partition(const ProducerRecord& record, int32_t
     draw = env_.random.next(stream_id("client.sticky"));
     if (config_.adaptive_partitioning) waiting = batches_waiting(record.topic, count);
   }
+  if (config_.safety.spreads_as_java &&
+      (is_round_robin
+           ? cluster_.last_known_leader(record.topic, (keyless.current() + 1) % count) == nullptr
+           : keyless.moves_on(count, is_open)))
+    mark_leaderless(record.topic, count, waiting);
   const int32_t partition = keyless.choose(count, is_open, draw, waiting);
   keyless.on_appended(static_cast<int64_t>(record_bytes(record)));
   return partition;
+}
+
+// Java's client keeps asking for metadata while a partition has no leader. Otherwise records would
+// avoid that partition until metadata.max.age.ms has passed.
+void Producer::mark_leaderless(const std::string& topic, int32_t count,
+                               std::vector<int32_t>& waiting) {
+  if (waiting.empty() || std::ranges::max(waiting) < 0)
+    waiting.assign(static_cast<size_t>(count), 0);
+  for (int32_t i = 0; i < count; ++i)
+    if (cluster_.last_known_leader(topic, i) == nullptr) waiting[static_cast<size_t>(i)] = -1;
+  if (std::ranges::min(waiting) >= 0 || env_.clock.now() < lookups_[topic].next_probe) return;
+  lookups_[topic].next_probe = env_.clock.now() + seconds(1);
+  look_for_leaders(topic);
 }
 
 // Returns the number of batches queued for each partition of the topic. Empty until every partition
@@ -138,6 +163,38 @@ Task<Result<void>> Producer::wait_for_memory(int64_t bytes, Instant deadline) {
     if (!answered && answered.error().code != ErrorCode::kTimedOut) co_return answered;
   }
   co_return Result<void>{};
+}
+
+// Meanwhile, batches do not linger.
+Task<Result<void>> Producer::wait_for_batch_memory(int64_t bytes, Instant deadline) {
+  const Instant begin = env_.clock.now();
+  // The batches between a partition's oldest and newest one are mostly full.
+  int64_t unused = 0;
+  for (const auto& [id, partition] : busy_) {
+    unused += partition->room;
+    if (partition->closed.empty() ||
+        (partition->room > 0 && partition->closed.begin()->first == partition->room_of))
+      continue;
+    const ClosedBatch& oldest = partition->closed.begin()->second;
+    unused += oldest.memory - oldest.plain_size;
+  }
+  const bool is_mostly_empty = 2 * unused > memory_used_;
+  starved_until_ = deadline;
+  wake_sender();
+  const Result<void> freed = co_await wait_for_memory(bytes, deadline);
+  if (!freed && freed.error().code == ErrorCode::kCancelled) co_return freed;
+  starved_until_ = {};
+  if (is_mostly_empty)
+    emit(env_.probe, number_, history::BatchesExhausted{(env_.clock.now() - begin).ns});
+  co_return freed;
+}
+
+// As in Java's producer, a new batch takes batch.size bytes, however few records it gets.
+int64_t Producer::memory_for(const Partition& partition, int64_t bytes) const {
+  if (!config_.safety.spreads_as_java) return bytes;
+  if (bytes <= partition.room) return 0;
+  return std::min(std::max(config_.batch_size, bytes + int64_t{wire::kBatchHeaderSize}),
+                  config_.buffer_memory);
 }
 
 Task<Result<void>> Producer::wait_for_answer() { co_return co_await answered_.wait(); }
@@ -177,10 +234,16 @@ void Producer::append(Partition& partition, const ProducerRecord& record, uint64
   }
   if (!partition.is_busy) busy_.emplace(partition.id, &partition);
   partition.is_busy = true;
+  const size_t size_before = partition.open->builder.plain_size();
   partition.open->builder.append(entry);
   partition.open->items.push_back({tag, ++last_send_id_, entry.timestamp_ms});
-  partition.open->memory += static_cast<int64_t>(bound);
-  memory_used_ += static_cast<int64_t>(bound);
+  if (const int64_t memory = memory_for(partition, static_cast<int64_t>(bound)); memory > 0) {
+    partition.open->memory += memory;
+    memory_used_ += memory;
+    partition.room = memory - int64_t{wire::kBatchHeaderSize};
+    partition.room_of = static_cast<uint64_t>(partition.open->items.front().send_id);
+  }
+  partition.room -= static_cast<int64_t>(partition.open->builder.plain_size() - size_before);
   ++unanswered_;
   env_.cpu.charge(Work::kRecord, 1);
   emit(env_.probe, number_,
@@ -229,6 +292,7 @@ void Producer::finish(Partition& partition, uint64_t batch_id, const SendResult&
   const ClosedBatch batch = std::move(found->second);
   partition.closed.erase(found);
   memory_used_ -= batch.memory;
+  if (batch_id == partition.room_of) partition.room = 0;
   ASSERT_OP(memory_used_, >=, 0);
   unanswered_ -= batch.items.size();
   SendResult each = result;

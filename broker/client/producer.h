@@ -58,7 +58,7 @@ class Producer {
     wire::BatchBuilder builder;
     Instant created;
     std::vector<Item> items;
-    int64_t memory = 0;  // upper bound of its records' bytes
+    int64_t memory = 0;  // of buffer.memory
   };
   struct ClosedBatch {
     std::vector<Item> items;
@@ -74,6 +74,10 @@ class Producer {
     int64_t batch_size = 0;  // batch.size, or less if the topic rejects such batches
     bool is_busy = false;
     bool is_next = false;  // it was the first that did not fit into the last request
+    // Java's producer fills a buffer until it sends it, but a batch closes earlier here. So later
+    // batches use the rest of the newest buffer, until the one that took it is sent or has failed.
+    int64_t room = 0;
+    uint64_t room_of = 0;  // that batch
 
     bool has_work() const { return open || !closed.empty() || core.needs_new_epoch(); }
   };
@@ -93,11 +97,15 @@ class Producer {
 
   Task<Result<int32_t>> wait_for_topic(std::string topic, Instant deadline);
   Task<Result<void>> wait_for_memory(int64_t bytes, Instant deadline);
+  Task<Result<void>> wait_for_batch_memory(int64_t bytes, Instant deadline);
   Task<Result<void>> wait_for_answer();
   Result<void> refuse(const std::string& topic, std::string_view error,
                       std::unexpected<Error> reason);
   Result<int32_t> choose_partition(const ProducerRecord& record, int32_t count);
   std::vector<int32_t> batches_waiting(const std::string& topic, int32_t count) const;
+  void mark_leaderless(const std::string& topic, int32_t count, std::vector<int32_t>& waiting);
+  // Returns how much more of buffer.memory a record needs.
+  int64_t memory_for(const Partition& partition, int64_t bytes) const;
   bool has_unanswered_up_to(int64_t send_id) const;
   void append(Partition& partition, const ProducerRecord& record, uint64_t tag);
   void close_batch(Partition& partition);
@@ -159,6 +167,7 @@ class Producer {
     bool is_under_way = false;
     int failures = 0;  // consecutive
     Instant not_before{};
+    Instant next_probe{};  // for the leaders of partitions that keyless records avoid
   };
   std::map<std::string, Lookup> lookups_;  // by topic
   Notifier turn_passed_;
@@ -167,6 +176,7 @@ class Producer {
   int64_t last_send_id_ = 0;
   size_t unanswered_ = 0;
   int64_t memory_used_ = 0;
+  Instant starved_until_{};  // a send waits for memory, at most until then
   int64_t flush_up_to_ = 0;  // no lingering for records up to this send id
   int failures_in_a_row_ = 0;
   Alarm sender_alarm_;      // wakes the sender when a batch can go or expires

@@ -227,7 +227,8 @@ void Producer::close_ripe_batches(Instant now) {
 }
 
 Instant Producer::ripe_at(const OpenBatch& open) const {
-  const bool is_flushed = open.items.front().send_id <= flush_up_to_;
+  const bool is_flushed =
+      open.items.front().send_id <= flush_up_to_ || open.created < starved_until_;
   return is_flushed ? open.created : open.created + config_.linger;
 }
 
@@ -330,6 +331,8 @@ Task<void> Producer::send_request(int32_t broker_id, uint64_t turn,
       for (const Outgoing& each : outgoing) cluster_.invalidate(each.partition->id.topic);
     connection = co_await cluster_.connection_to(broker_id);
   }
+  for (const Outgoing& each : outgoing)
+    if (connection && each.batch.id == each.partition->room_of) each.partition->room = 0;
   int version =
       connection ? (*connection)->version_of(wire::ApiKey::kProduce, kProduceVersionCap) : -1;
   if (is_transactional() && version < kTransactionalProduceVersion) version = -1;

@@ -12,5 +12,6 @@ int32_t partition_of_key(std::string_view key, int32_t partitions);
 // Kafka negates a negative hash (Utils.abs), while this broker drops its sign bit. Its stored
 // groups and transactions depend on that.
 int32_t partition_in_kafka(std::string_view key, int32_t partitions);
+using PlaceOfKey = int32_t (*)(std::string_view key, int32_t partitions);  // one of these
 
 }  // namespace faultline::coordinator

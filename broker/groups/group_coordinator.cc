@@ -35,7 +35,7 @@ void emit_loaded(Probe& probe, const std::string& group, const Offsets& offsets)
 class GroupCoordinator::Waiter {
  public:
   Waiter(GroupCoordinator& coordinator, const std::string& group, RequestId request)
-      : partition(partition_of_group(group, coordinator.config_.partitions)),
+      : partition(coordinator.config_.partition_of(group)),
         answered(coordinator.env_.timers),
         coordinator_(coordinator),
         request_(request) {
@@ -170,7 +170,7 @@ Task<Result<void>> GroupCoordinator::abort() {
 }
 
 CoordinatorShard* GroupCoordinator::shard_of(const std::string& group) const {
-  const auto found = shards_.find(partition_of_group(group, config_.partitions));
+  const auto found = shards_.find(config_.partition_of(group));
   return found == shards_.end() ? nullptr : found->second.get();
 }
 

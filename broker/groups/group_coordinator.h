@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/coordinator/key_place.h"
 #include "broker/coordinator/replies.h"
 #include "broker/env/alarm.h"
 #include "broker/env/env.h"
@@ -33,6 +34,9 @@ struct CoordinatorConfig {
   Duration write_timeout = seconds(5);                     // offsets.commit.timeout.ms
   Duration offsets_retention = seconds(7 * 24 * 60 * 60);  // offsets.retention.minutes
   bool can_upgrade = true;  // classic groups with members can become consumer groups
+  coordinator::PlaceOfKey place_of = &coordinator::partition_of_key;
+
+  int32_t partition_of(std::string_view name) const { return place_of(name, partitions); }
 };
 
 struct OffsetCommit {

@@ -9,6 +9,7 @@
 namespace faultline::groups {
 
 bool GroupCoordinator::is_moving(const std::string& group) const {
+  if (config_.place_of != &coordinator::partition_of_key) return false;  // a simulation
   const int32_t former = former_partition_of_group(group, config_.partitions);
   if (former == partition_of_group(group, config_.partitions)) return false;
   const auto shard = shards_.find(former);

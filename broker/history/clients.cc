@@ -35,6 +35,7 @@ template struct Codec<history::ShareReceived>;
 template struct Codec<history::ShareWorked>;
 template struct Codec<history::ClientNamed>;
 template struct Codec<history::SendDelayed>;
+template struct Codec<history::BatchesExhausted>;
 template struct Codec<history::SendRetried>;
 template struct Codec<history::ReadFrom>;
 template struct Codec<history::RequestWritten>;

@@ -36,6 +36,15 @@ struct SendDelayed {
   void wire(auto& a) { a.field("delay_ms", delay_ms); }
 };
 
+// A send of a built-in producer has waited for buffer.memory, although most of that was the unused
+// room of batches.
+struct BatchesExhausted {
+  static constexpr MessageSpec kSpec = event_spec("app.batches_exhausted");
+  static constexpr EventType kType = event_type<BatchesExhausted>(0x12ca, kSpec);
+  int64_t waited_ns = 0;
+  void wire(auto& a) { a.field("waited_ns", waited_ns); }
+};
+
 // The library has sent records to this partition again, or has received an error for them.
 struct SendRetried {
   static constexpr MessageSpec kSpec = event_spec("app.send_retried");

@@ -7,13 +7,16 @@ faultline_library(
        group_configs.h other_configs.h share_configs.h transaction_configs.h
   DEPS faultline_base)
 
+# So has the placement, for the planner.
+faultline_library(faultline_stripes COLD SRCS stripes.cc HDRS stripes.h DEPS faultline_base)
+
 faultline_library(
   faultline_metadata COLD
   SRCS apply.cc client_quotas.cc decide.cc decide_alter_configs.cc decide_create_partitions.cc decide_create_topics.cc
        min_isr.cc placement.cc records.cc refused_configs.cc security_records.cc snapshot.cc snapshot_store.cc
        topic_name.cc decide_acls.cc decide_scram.cc
   HDRS client_quotas.h decide.h decide_alter_configs.h decide_create_partitions.h image.h metadata_writer.h min_isr.h
-       placement.h records.h refusal.h refused_configs.h security_records.h snapshot.h snapshot_store.h topic_name.h
+       placement.h records.h refusal.h refused_configs.h ring_topics.h security_records.h snapshot.h snapshot_store.h topic_name.h
        decide_acls.h decide_scram.h
   DEPS faultline_base faultline_env faultline_wire faultline_access faultline_sasl faultline_log
-       faultline_config_defs)
+       faultline_config_defs faultline_stripes)

@@ -13,6 +13,7 @@
 
 #include "broker/metadata/image.h"
 #include "broker/metadata/records.h"
+#include "broker/metadata/ring_topics.h"
 #include "broker/wire/error_codes.h"
 
 namespace faultline::metadata {
@@ -45,6 +46,7 @@ struct ControllerView {
   ConfigMap broker_configs;  // the effective ones
   // One fresh id for each topic of the request, in order.
   std::vector<Uuid> topic_ids;
+  RingTopics ring{};
 };
 
 struct CreatedTopic {

@@ -50,7 +50,7 @@ Placement place_by_hand(const std::vector<std::vector<int32_t>>& by_hand, int32_
   return placement;
 }
 
-Verdict grow(const TopicToGrow& wanted, const MetadataImage& image,
+Verdict grow(const TopicToGrow& wanted, const MetadataImage& image, const RingTopics& ring,
              std::vector<MetadataRecord>& records) {
   const TopicImage* topic = image.find_topic(wanted.name);
   if (topic == nullptr || topic->partitions.empty())
@@ -62,7 +62,8 @@ Verdict grow(const TopicToGrow& wanted, const MetadataImage& image,
   if (wanted.assignments) {
     placement = place_by_hand(*wanted.assignments, present, replicas, image);
   } else {
-    PlacementSpec spec;
+    PlacementSpec spec{.topic = wanted.name};
+    if (ring.contains(wanted.name, image.brokers.size())) spec.ring_start = 0;
     spec.first_partition = present;
     spec.count = wanted.count - present;
     spec.replication_factor = static_cast<int16_t>(replicas);
@@ -77,7 +78,8 @@ Verdict grow(const TopicToGrow& wanted, const MetadataImage& image,
 }  // namespace
 
 CreatePartitionsDecision decide_create_partitions(const std::vector<TopicToGrow>& topics,
-                                                  const MetadataImage& image) {
+                                                  const MetadataImage& image,
+                                                  const RingTopics& ring) {
   CreatePartitionsDecision decision;
   std::map<std::string_view, int> times;
   for (const TopicToGrow& topic : topics) ++times[topic.name];
@@ -91,7 +93,7 @@ CreatePartitionsDecision decide_create_partitions(const std::vector<TopicToGrow>
       occurrences = -1;
       verdict = refuse(KafkaError::kInvalidRequest, "Duplicate topic name.");
     } else {
-      verdict = grow(topic, image, decision.records);
+      verdict = grow(topic, image, ring, decision.records);
     }
     if (!verdict) continue;
     answer.error = verdict->error;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "broker/metadata/decide.h"
+#include "broker/metadata/ring_topics.h"
 
 namespace faultline::metadata {
 
@@ -32,6 +33,7 @@ struct CreatePartitionsDecision {
 // Rejects __consumer_offsets: with another number of partitions, groups would map to other
 // partitions and lose their offsets. (In Kafka the tools reject this, the controller does not.)
 CreatePartitionsDecision decide_create_partitions(const std::vector<TopicToGrow>& topics,
-                                                  const MetadataImage& image);
+                                                  const MetadataImage& image,
+                                                  const RingTopics& ring = {});
 
 }  // namespace faultline::metadata

@@ -84,12 +84,15 @@ Verdict check_counts(const NewTopic& topic) {
   return std::nullopt;
 }
 
-Placement place(const NewTopic& topic, const MetadataImage& image, const ControllerView& view) {
-  PlacementSpec spec;
+Placement place(const NewTopic& topic, const MetadataImage& image, const ControllerView& view,
+                bool is_first) {
+  PlacementSpec spec{.topic = topic.name};
   spec.count = topic.partition_count == -1 ? view.partition_count_default : topic.partition_count;
   spec.replication_factor =
       topic.replication_factor == -1 ? view.replication_factor_default : topic.replication_factor;
-  spec.start = image.topics.size();
+  RingTopics ring = view.ring;
+  if (ring.first.empty() && is_first) ring.first = topic.name;
+  if (ring.contains(topic.name, image.brokers.size())) spec.ring_start = image.topics.size();
   return place_partitions(spec, image);
 }
 
@@ -133,7 +136,7 @@ CreatedTopic decide_one(const NewTopic& topic, const Uuid& id, const MetadataIma
   if (Verdict verdict = check(topic, image, view)) return refused(topic, std::move(*verdict));
   Placement placement;
   if (topic.assignments.empty())
-    placement = place(topic, image, view);
+    placement = place(topic, image, view, image.topics.empty() && records.empty());
   else
     placement.assignments = topic.assignments;
   if (placement.refusal) return refused(topic, std::move(*placement.refusal));

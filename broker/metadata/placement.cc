@@ -8,6 +8,8 @@
 #include <string>
 
 #include "broker/base/assert.h"
+#include "broker/base/prng.h"
+#include "broker/metadata/stripes.h"
 
 namespace faultline::metadata {
 namespace {
@@ -78,6 +80,21 @@ std::vector<int32_t> choose_brokers(const MetadataImage& image, const std::vecto
   return chosen;
 }
 
+std::vector<Assignment> striped(const PlacementSpec& spec, const std::vector<int32_t>& usable,
+                                const MetadataImage& image) {
+  std::vector<StripeBroker> brokers;
+  for (const int32_t id : usable)
+    brokers.push_back({id, rack_of(image, id), !is_active(image, id)});
+  const uint64_t seed = mix64(stream_id(spec.topic)) + static_cast<uint64_t>(spec.first_partition);
+  std::vector<Assignment> all;
+  int32_t partition = spec.first_partition;
+  for (std::vector<int32_t>& list :
+       place_in_stripes(brokers, static_cast<size_t>(spec.count),
+                        static_cast<size_t>(spec.replication_factor), seed))
+    all.push_back({partition++, std::move(list)});
+  return all;
+}
+
 }  // namespace
 
 bool is_active(const MetadataImage& image, int32_t broker_id) {
@@ -129,10 +146,11 @@ Placement place_partitions(const PlacementSpec& spec, const MetadataImage& image
                    "log directories cordoned.");
   }
   if (placement.refusal) return placement;
+  if (!spec.ring_start) return {.assignments = striped(spec, usable, image)};
   for (int32_t i = 0; i < spec.count; ++i) {
     Assignment assignment;
     assignment.partition = spec.first_partition + i;
-    const size_t first = spec.start % up.size() + static_cast<size_t>(assignment.partition);
+    const size_t first = *spec.ring_start % up.size() + static_cast<size_t>(assignment.partition);
     assignment.brokers = choose_brokers(image, order, up[first % up.size()], replicas);
     placement.assignments.push_back(std::move(assignment));
   }

@@ -22,7 +22,9 @@ struct PlacementSpec {
   int32_t first_partition = 0;
   int32_t count = 0;
   int16_t replication_factor = 1;
-  uint64_t start = 0;  // staggers the first leaders of different topics
+  std::string_view topic{};  // it seeds the random choices, so that all runs see one layout
+  // If it is set, the replicas go around a ring of brokers from this position; see ring_topics.h.
+  std::optional<uint64_t> ring_start{};
 };
 
 struct Placement {
@@ -31,7 +33,7 @@ struct Placement {
 };
 
 // Spreads the replicas of each partition over as many racks as possible. Uses brokers that are down
-// only if there are too few others.
+// only if there are too few others. The method is that of stripes.h.
 Placement place_partitions(const PlacementSpec& spec, const MetadataImage& image);
 
 // The record of a new partition. Its leader is the first assigned broker that is up.

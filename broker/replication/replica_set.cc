@@ -55,15 +55,14 @@ Task<Result<void>> append_copy(log::LogCuts& logs, Partition& partition, Slice r
   co_return Result<void>{};
 }
 
-// As Kafka's AbstractFetcherManager.getFetcherId(), so that the same partitions share a connection.
+}  // namespace
+
 int32_t fetcher_number(const TopicPartition& id, int32_t fetchers) {
   uint32_t hash = 0;  // Java's String.hashCode(); the names of topics are ASCII
   for (const char c : id.topic) hash = 31 * hash + static_cast<uint8_t>(c);
   const auto sum = static_cast<int32_t>(31 * hash + static_cast<uint32_t>(id.partition));
   return (sum == INT32_MIN ? 0 : std::abs(sum)) % fetchers;
 }
-
-}  // namespace
 
 ReplicaSet::ReplicaSet(Env& env, log::LogCuts& logs, const quorum::MetadataQuorum& metadata,
                        ReplicationConfig config, const int64_t& broker_epoch)

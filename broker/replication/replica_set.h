@@ -47,6 +47,9 @@ struct Assignment {
   bool is_follower_throttled = false;
 };
 
+// As Kafka's AbstractFetcherManager.getFetcherId(), so that the same partitions share a connection.
+int32_t fetcher_number(const TopicPartition& id, int32_t fetchers);
+
 class ReplicaSet {
  public:
   // `broker_epoch`: the epoch of this broker's latest registration, which fetches and proposals

@@ -14,10 +14,12 @@
 #include "broker/access/decide.h"
 #include "broker/base/time.h"
 #include "broker/controller/core/controller_rules.h"
+#include "broker/coordinator/key_place.h"
 #include "broker/env/network.h"
 #include "broker/groups/coordinator_rules.h"
 #include "broker/log/log_directories.h"
 #include "broker/metadata/records.h"
+#include "broker/metadata/ring_topics.h"
 #include "broker/quorum/core/quorum_rules.h"
 #include "broker/replication/core/replication_rules.h"
 #include "broker/rpc/security.h"
@@ -122,6 +124,9 @@ struct BrokerConfig {
   log::LogRules rules;
   ClusterRules cluster_rules;
   transactions::TransactionRules transaction_rules;
+  // Only simulations change these two.
+  metadata::RingTopics ring_topics{};
+  coordinator::PlaceOfKey place_of_key = &coordinator::partition_of_key;
 
   bool is_broker() const { return !listeners.empty(); }
   bool is_alone() const { return voters.empty() && quorum_bootstrap.empty(); }

@@ -132,6 +132,7 @@ void Broker::make_parts() {
   quorum::MetadataQuorum& metadata = cluster_->metadata;
   const auto on_error = [this](const Error& error) { health_.report(error); };
   facts_ = std::make_unique<ClusterFacts>(metadata, settings_);
+  settings_.groups.place_of = settings_.transactions.place_of = config_.place_of_key;
   groups_ = std::make_unique<groups::GroupCoordinator>(
       env_, settings_.groups, config_.cluster_rules.groups, *facts_, on_error);
   rpc::ConnectionOptions to_brokers;
@@ -142,8 +143,8 @@ void Broker::make_parts() {
   transaction_host_ = std::make_unique<TransactionHost>(*peers_);
   transactions_ = std::make_unique<transactions::TransactionCoordinator>(
       env_, settings_.transactions, config_.transaction_rules, *transaction_host_, on_error);
-  share_coordinator_ =
-      std::make_unique<share::ShareCoordinator>(env_, settings_.share.partitions, on_error);
+  share_coordinator_ = std::make_unique<share::ShareCoordinator>(env_, settings_.share.partitions,
+                                                                 config_.place_of_key, on_error);
   share_ = std::make_unique<ShareHost>(*peers_);
   controller_ = std::make_unique<Controller>(
       Controller::Parts{env_, config_, settings_, metadata, health_, deciding_});

@@ -24,6 +24,7 @@ Task<Result<metadata::CreateTopicsDecision>> Controller::create_topics(
     std::vector<metadata::NewTopic> topics, bool validate_only) {
   CO_TRY_ASSIGN(const Mutex::Guard guard, co_await parts_.deciding.lock());
   metadata::ControllerView view;
+  view.ring = parts_.config.ring_topics;
   view.partition_count_default = parts_.settings.partition_count_default;
   view.replication_factor_default = parts_.settings.replication_factor_default;
   view.broker_configs = configs_in_force(parts_.config, parts_.metadata.image());
@@ -47,8 +48,8 @@ Task<Result<metadata::DeleteTopicsDecision>> Controller::delete_topics(
 Task<Result<metadata::CreatePartitionsDecision>> Controller::create_partitions(
     std::vector<metadata::TopicToGrow> topics, bool validate_only) {
   CO_TRY_ASSIGN(const Mutex::Guard guard, co_await parts_.deciding.lock());
-  metadata::CreatePartitionsDecision decision =
-      metadata::decide_create_partitions(topics, parts_.metadata.image());
+  metadata::CreatePartitionsDecision decision = metadata::decide_create_partitions(
+      topics, parts_.metadata.image(), parts_.config.ring_topics);
   if (validate_only) decision.records.clear();
   CO_TRY(co_await write(decision.records));
   co_return decision;

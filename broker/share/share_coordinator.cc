@@ -12,11 +12,12 @@ constexpr Duration kPatience = seconds(5);  // share.coordinator.write.timeout.m
 
 }  // namespace
 
-ShareCoordinator::ShareCoordinator(Env& env, int32_t partitions, OnError on_error)
-    : env_(env), partitions_(partitions), on_error_(std::move(on_error)) {}
+ShareCoordinator::ShareCoordinator(Env& env, int32_t partitions, coordinator::PlaceOfKey place_of,
+                                   OnError on_error)
+    : env_(env), partitions_(partitions), place_of_(place_of), on_error_(std::move(on_error)) {}
 
 int32_t ShareCoordinator::partition_of(const std::string& key) const {
-  return coordinator::partition_of_key(key, partitions_);
+  return place_of_(key, partitions_);
 }
 
 void ShareCoordinator::lead(int32_t partition, log::Log& log, LeaderEpoch epoch,

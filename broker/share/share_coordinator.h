@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/coordinator/key_place.h"
 #include "broker/coordinator/replies.h"
 #include "broker/env/env.h"
 #include "broker/share/share_state.h"
@@ -25,7 +26,8 @@ class ShareCoordinator {
   using OnError = std::function<void(const faultline::Error&)>;
   using OnAppended = coordinator::StatePartition::OnAppended;
 
-  ShareCoordinator(Env& env, int32_t partitions, OnError on_error);
+  ShareCoordinator(Env& env, int32_t partitions, coordinator::PlaceOfKey place_of,
+                   OnError on_error);
   ShareCoordinator(const ShareCoordinator&) = delete;
   ShareCoordinator& operator=(const ShareCoordinator&) = delete;
 
@@ -72,6 +74,7 @@ class ShareCoordinator {
 
   Env& env_;
   int32_t partitions_;
+  coordinator::PlaceOfKey place_of_;
   const OnError on_error_;
   coordinator::Replies<Error> replies_;
   // These are last, because their tasks use the other members.

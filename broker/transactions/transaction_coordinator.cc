@@ -56,7 +56,7 @@ TransactionCoordinator::TransactionCoordinator(Env& env, CoordinatorConfig confi
     : env_(env), config_(config), rules_(rules), port_(port), on_error_(std::move(on_error)) {}
 
 int32_t TransactionCoordinator::partition_of(const std::string& id) const {
-  return coordinator::partition_of_key(id, config_.partitions);
+  return config_.place_of(id, config_.partitions);
 }
 
 void TransactionCoordinator::lead(int32_t partition, log::Log& log, LeaderEpoch epoch,

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "broker/base/in_order.h"
+#include "broker/coordinator/key_place.h"
 #include "broker/coordinator/replies.h"
 #include "broker/coordinator/state_partition.h"
 #include "broker/env/env.h"
@@ -28,6 +29,7 @@ struct CoordinatorConfig {
   Duration timeout_check_interval = milliseconds(10'000);  // transaction.abort.timed.out.…
   Duration expiration = seconds(7 * 24 * 60 * 60);         // transactional.id.expiration.ms
   Duration expiration_check_interval = seconds(3'600);     // transaction.remove.expired.…
+  coordinator::PlaceOfKey place_of = &coordinator::partition_of_key;
 };
 
 struct TransactionListing {

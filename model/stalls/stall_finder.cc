@@ -299,6 +299,7 @@ std::vector<Cause> StallFinder::causes_of(const Wait& wait) const {
   if (left_ns > 0 || causes.empty()) causes.push_back({.length_ns = left_ns});
   causes = main_causes(causes);
   limit_timers(runs, causes);
+  add_full_buffer(wait, causes);
   for (Cause& each : causes) {
     if (!each || !each.subject.empty()) continue;
     each.subject = each.full             ? each.full->node
@@ -375,6 +376,25 @@ void StallFinder::add_load_causes(const Wait& wait, int64_t& left_ns,
   for (const Cause& each : queue.causes) add(each);
 }
 
+// A full buffer spreads the wait of some partitions to all. If the cluster works, it is the cause.
+void StallFinder::add_full_buffer(const Wait& wait, std::vector<Cause>& causes) const {
+  const Line& line = waits_.lines()[wait.line];
+  const auto sums = starved_ns_.find(line.party->clients.front());
+  if (line.activity != Activity::kWrites || sums == starved_ns_.end()) return;
+  const auto until = [&](int64_t time_ns) {
+    return std::prev(sums->second.upper_bound(time_ns))->second;
+  };
+  const int64_t length_ns =
+      std::min(wait.length_ns, until(wait.to_ns() + kSecondNs) - until(wait.from_ns));
+  if (4 * length_ns < wait.length_ns) return;
+  std::erase_if(causes, [](const Cause& each) { return !each || each.kind == Cause::kRoundTrips; });
+  causes.push_back({.kind = Cause::kClientWaits,
+                    .text = line.party->name + " blocked in send(), because mostly empty batches "
+                                               "of batch.size bytes filled buffer.memory",
+                    .setting = "buffer.memory",
+                    .length_ns = length_ns});
+}
+
 std::vector<Stall> StallFinder::explain(const WaitCounts& counts) const {
   std::vector<Wait> waits = counts.waits;
   for (const Wait& pause : counts.pauses) {
@@ -442,6 +462,13 @@ std::map<std::string, int64_t> StallFinder::unseen_ns(const WaitCounts& counts) 
 }
 
 // --- evidence ---
+
+void StallFinder::on(const Moment& moment, const history::BatchesExhausted& event) {
+  std::map<int64_t, int64_t>& sums = starved_ns_[moment.header.node];
+  sums.try_emplace(INT64_MIN, 0);
+  const int64_t sum_ns = sums.rbegin()->second + event.waited_ns;
+  sums[moment.header.time_ns] = sum_ns;
+}
 
 // Other errors, such as timeouts, are only the result of a cause.
 void StallFinder::reject(const Moment& moment, std::string_view error,

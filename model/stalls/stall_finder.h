@@ -23,6 +23,7 @@ class StallFinder : public ClusterReader {
   void on(const Moment& moment, const TimePassed&);
   void on(const Moment& moment, const history::SendFailed& event) { reject(moment, event.error); }
   void on(const Moment& moment, const history::SendUnknown& event) { reject(moment, event.error); }
+  void on(const Moment& moment, const history::BatchesExhausted& event);
   void on(const Moment& moment, const history::SendRefused& event) {
     reject(moment, event.error, "max.request.size");
   }
@@ -99,6 +100,7 @@ class StallFinder : public ClusterReader {
   void note_queue(const Line& oldest, Cause cause, int64_t before_ns);
   void add_conversation(const Wait& wait, int64_t& left_ns, std::vector<Cause>& causes) const;
   void add_load_causes(const Wait& wait, int64_t& left_ns, std::vector<Cause>& causes) const;
+  void add_full_buffer(const Wait& wait, std::vector<Cause>& causes) const;
 
   const EventBus& bus_;
   const Setup& setup_;
@@ -108,8 +110,10 @@ class StallFinder : public ClusterReader {
   std::map<size_t, Past> pasts_;                     // by line
   std::map<int32_t, std::vector<Queue>> queues_;     // by client
   std::map<int32_t, std::vector<int64_t>> busy_ns_;  // by client: when its own batches held it back
-  mutable ByPartition<Log> logs_;                    // a look-up adds a missing entry
-  std::map<std::string, int64_t> locks_ns_;          // by queue
+  // By client and time: how long it had waited for the memory of batches until then, in all.
+  std::map<int32_t, std::map<int64_t, int64_t>> starved_ns_;
+  mutable ByPartition<Log> logs_;            // a look-up adds a missing entry
+  std::map<std::string, int64_t> locks_ns_;  // by queue
   // The records that a worker of a queue has received.
   struct Hold {
     int64_t worked_ns = 0;   // when it received them, or finished the last one

@@ -75,13 +75,13 @@ using RecordedEvents = EventTypes<
     history::TransactionLoaded, history::ShareDropped, history::DeletionConfirmed,
     history::TopicReadBack, history::WorkBegan, history::ClosingBegan, history::EpisodeBegan,
     history::EpisodeEnded, history::ThreadBusy, history::TransactionWritten, history::ShareReceived,
-    history::ShareWorked, history::ClientNamed, history::SendDelayed, history::SendRetried,
-    history::ReadFrom, history::IdsFound, history::TopicMissed, history::ResourceUsed,
-    history::RecordsUnsent, history::TasksAssigned, history::TaskChanged, history::OtherKafkaUsed,
-    history::ClientMoved, history::RecordProcessed, history::StreamDiscarded,
-    history::RequestWritten, history::ResponseRead, history::ConnectionEnded, history::InputOffered,
-    history::InputAnswered, history::ResultsListed, history::AddressUsed,
-    history::RequestUnsupported>;
+    history::ShareWorked, history::ClientNamed, history::SendDelayed, history::BatchesExhausted,
+    history::SendRetried, history::ReadFrom, history::IdsFound, history::TopicMissed,
+    history::ResourceUsed, history::RecordsUnsent, history::TasksAssigned, history::TaskChanged,
+    history::OtherKafkaUsed, history::ClientMoved, history::RecordProcessed,
+    history::StreamDiscarded, history::RequestWritten, history::ResponseRead,
+    history::ConnectionEnded, history::InputOffered, history::InputAnswered, history::ResultsListed,
+    history::AddressUsed, history::RequestUnsupported>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

@@ -34,3 +34,6 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   faultline_script_test(kafka.findings findings_test.py ${faultline} LABELS other-registries TIMEOUT 900)
   faultline_script_test(kafka.limits limits_test.py ${faultline} LABELS other-registries TIMEOUT 900)
 endif()
+
+faultline_test(kafka_policies_test SRCS policies/policies_test.cc DEPS faultline_scenario_schema faultline_server LABELS unit golden)
+faultline_script_test(kafka.policies policies/ask_kafka.py "${clients}/kafka-tools" LABELS golden)

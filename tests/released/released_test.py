@@ -66,6 +66,23 @@ class Released(unittest.TestCase):
                     self.tool("check", scenario, "--seeds", "7..7", "--jobs", 1)
             self.tool("run", release / "scenario.json", "--plan", release / "plan.json")
 
+    def test_the_shrunk_scenarios_of_the_museum_still_fail(self) -> None:
+        museum = FOLDER / "6ade1342" / "museum"
+        disarmed = dict(line.split(": ", 1) for line in (museum / "disarmed.txt").read_text().splitlines() if not line.startswith("#"))
+        files = sorted(museum.glob("*.json"))
+        self.assertEqual(len(files), 60)
+        for file in files:
+            with self.subTest(file.name):
+                run = json.loads(subprocess.run([self.faultline, "run", file, "--no-try", "--json"], capture_output=True, check=False).stdout)
+                [result] = (line["text"] for line in run["outcome"] if line["title"] == "RESULT")
+                # Kafka permits the harm of two of them.
+                fails = result.startswith("failed") if '"violated"' in file.read_text() else run["harm"]["doubled"] + run["harm"]["out_of_order"] > 0
+                self.assertEqual(fails, file.name not in disarmed, result)
+                self.assertTrue(fails or file.stem in (FOLDER.parents[1] / "CHANGELOG.md").read_text())
+
+    def test_a_replay_keeps_the_placement_of_its_release(self) -> None:
+        self.assertIn("placement=legacy", self.tool("replay", FOLDER / "6ade1342" / "six-brokers.flrun", "--no-try"))
+
     def test_templates_keep_their_exit_codes(self) -> None:
         listings = sorted(FOLDER.glob("*/exit-codes.txt"))
         self.assertTrue(listings)

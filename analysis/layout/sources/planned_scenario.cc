@@ -129,14 +129,18 @@ class Writer {
     const double headers = scenarios::kRecordHeaderBytes + scenarios::kBatchHeaderBytes / in_batch;
     const double value = std::max(kValueMin, std::round(record - headers));
     const double rate = topic.traffic / count / (value + headers);
+    constexpr double kUsualBufferBytes = 32 << 20;
+    const double memory = 2 * partitions * plan.batch_bytes;  // an open batch, and one in flight
     add(fmt::format(
         "  - {{id: {}, count: {:.0f}, type: producer, topic: {}, rate: {}, value_size: {:.0f}, "
         "acks: {},\n     batch_size: {:.0f}, linger: {:.0f}, keys: {{distribution: "
         "each-partition}}, "
-        "start: 10s}}\n",
+        "start: 10s{}}}\n",
         id_of("producer", topic), count, json_quoted(topic.name),
         rate >= 100 ? fmt::format("{:.0f}/s", rate) : fmt::format("{:.0f}/m", std::ceil(rate * 60)),
-        value, plan.waits_for_all ? "all" : "1", plan.batch_bytes, linger_ms));
+        value, plan.waits_for_all ? "all" : "1", plan.batch_bytes, linger_ms,
+        memory > kUsualBufferBytes ? fmt::format(", config: {{buffer.memory: {:.0f}}}", memory)
+                                   : ""));
     const auto rates = std::ranges::minmax(
         topic.partitions, {}, [&](uint32_t partition) { return cluster_.traffic[partition]; });
     if (cluster_.traffic[rates.max] > 1.01 * cluster_.traffic[rates.min])

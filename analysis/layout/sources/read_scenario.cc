@@ -76,10 +76,11 @@ std::vector<std::vector<int32_t>> replicas_of(const Scenario& scenario,
     image.brokers[id].is_fenced = false;
     image.brokers[id].rack = brokers[static_cast<size_t>(id - 1)].rack;
   }
-  const metadata::Placement placement =
-      metadata::place_partitions({.count = static_cast<int32_t>(topic.partitions),
-                                  .replication_factor = static_cast<int16_t>(topic.replication)},
-                                 image);
+  metadata::PlacementSpec spec{.count = static_cast<int32_t>(topic.partitions),
+                               .replication_factor = static_cast<int16_t>(topic.replication),
+                               .topic = topic.name};
+  if (ring_topics_of(scenario).contains(topic.name, brokers.size())) spec.ring_start = 0;
+  const metadata::Placement placement = metadata::place_partitions(spec, image);
   for (const metadata::Assignment& assignment : placement.assignments)
     lists.push_back(assignment.brokers);
   return lists;
@@ -160,8 +161,9 @@ std::vector<std::string> weak_services(const Scenario& scenario) {
     if (!is_set && std::ranges::none_of(scenario.clients, internal.is_used_by)) continue;
     const int64_t brokers = std::ssize(scenario.cluster.brokers);
     scenarios::Topic topic;
-    topic.partitions = std::min(
-        brokers, broker_integer(scenario, fmt::format("{}.num.partitions", internal.prefix)));
+    topic.name = internal.name;
+    topic.partitions = std::min<int64_t>(
+        1000, broker_integer(scenario, fmt::format("{}.num.partitions", internal.prefix)));
     topic.replication = is_set ? broker_integer(scenario, factor) : std::min<int64_t>(3, brokers);
     if (topic.replication > brokers) {
       weak.push_back(fmt::format("There are too few brokers for {}={}, so {}.", factor,

@@ -10,6 +10,7 @@
 
 #include "analysis/deployment/scenario.h"
 #include "analysis/layout/sources/to_deployment.h"
+#include "scenarios/harness/schema/batches.h"
 #include "scenarios/harness/schema/parse.h"
 
 namespace faultline::layout {
@@ -21,6 +22,7 @@ using scenarios::Scenario;
 // The simulated clients show what a failure does, not how much load the cluster carries.
 constexpr double kRecordsPerSecond = 200;
 constexpr size_t kProducersMax = 10;  // each has a topic of its own; another one writes to the rest
+constexpr int64_t kPartitionsOfUsualKeys = 12;
 constexpr size_t kGroupsMax = 20;
 constexpr size_t kMembersMax = 3;
 constexpr Duration kDiesAt = seconds(20);
@@ -29,8 +31,16 @@ std::string broker_name(const Cluster& cluster, uint32_t broker) {
   return fmt::format("b{}", cluster.brokers[broker]);
 }
 
-// Clients cannot write to these topics, and the simulated cluster creates its own.
+// Clients cannot write to these topics.
 bool is_internal(std::string_view topic) { return topic.starts_with("__"); }
+
+// Returns the prefix of the settings of a coordinator's topic, or "" for any other topic.
+std::string_view settings_prefix(std::string_view topic) {
+  return topic == "__consumer_offsets"    ? "offsets.topic"
+         : topic == "__transaction_state" ? "transaction.state.log"
+         : topic == "__share_group_state" ? "share.coordinator.state.topic"
+                                          : "";
+}
 
 // Returns a name that a client of a scenario may have.
 std::string id_from(std::string_view name) {
@@ -67,10 +77,21 @@ class Importer {
 
   void add_cluster(const std::string& source) {
     deployment::Deployment described = to_deployment(with_details(cluster_, details_), source);
-    std::erase_if(described.topics, [](const auto& topic) { return is_internal(topic.name); });
+    std::erase_if(described.topics, [&](const auto& topic) {
+      const bool is_dropped = is_internal(topic.name) && settings_prefix(topic.name).empty();
+      if (is_dropped)
+        note(fmt::format("the internal topic {} is not part of the scenario", topic.name));
+      return is_dropped;
+    });
     deployment::Differences differences = build_cluster(described, imported_.scenario);
     imported_.assumed = std::move(differences.assumed);
-    imported_.notes = std::move(differences.dropped);
+    std::ranges::move(differences.dropped, std::back_inserter(imported_.notes));
+    // Kafka's coordinators count the partitions of the topic, and simulated ones read the setting.
+    for (const scenarios::Topic& topic : imported_.scenario.topics)
+      if (is_internal(topic.name))
+        imported_.scenario.cluster
+            .config[fmt::format("{}.num.partitions", settings_prefix(topic.name))] =
+            std::to_string(topic.partitions);
     for (uint32_t broker = 0; broker < cluster_.brokers.size(); ++broker)
       if (!cluster_.is_alive[broker])
         note(fmt::format("broker {} is down; in the scenario it is up until a fault hits it",
@@ -80,7 +101,8 @@ class Importer {
   // Returns the names of the topics with the traffic of each, the busiest first.
   std::vector<std::pair<double, std::string>> by_traffic() const {
     std::map<std::string, double> traffic;
-    for (const scenarios::Topic& topic : imported_.scenario.topics) traffic[topic.name] = 0;
+    for (const scenarios::Topic& topic : imported_.scenario.topics)
+      if (!is_internal(topic.name)) traffic[topic.name] = 0;
     for (size_t partition = 0; partition < cluster_.traffic.size(); ++partition) {
       const auto topic = traffic.find(cluster_.topics[cluster_.partitions[partition].topic].name);
       if (topic != traffic.end()) topic->second += cluster_.traffic[partition];
@@ -113,6 +135,10 @@ class Importer {
         clients.back().rate.count = std::max(clients.back().rate.count, static_cast<int64_t>(rest));
       }
       clients.back().topics.push_back(name);
+      // The default number of keys would leave partitions of a large topic empty.
+      const Scenario& scenario = imported_.scenario;
+      if (scenario.topics[topic_number(scenario, name)].partitions > kPartitionsOfUsualKeys)
+        clients.back().keys.count = 1'000'000;
     }
   }
 
@@ -142,7 +168,8 @@ class Importer {
     Client client{.id = {}, .type = scenarios::ClientType::kConsumer};
     for (const auto& [topic, lag] : group.lag)
       // Offsets may outlive their topic.
-      if (std::ranges::binary_search(imported_.scenario.topics, topic, {}, &scenarios::Topic::name))
+      if (!is_internal(topic) &&
+          std::ranges::binary_search(imported_.scenario.topics, topic, {}, &scenarios::Topic::name))
         client.topics.push_back(topic);
     if (client.topics.empty()) return;
     client.config["group.id"] = group.name;

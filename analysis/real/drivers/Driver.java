@@ -110,7 +110,7 @@ public class Driver {
       while (!stopping && due - System.nanoTime() > 0) LockSupport.parkNanos(Math.min(due - System.nanoTime(), 500_000_000));
       if (stopping) break;
       if (isTransactional && size == 0) producer.beginTransaction();
-      long key = kind.equals("sequence") ? number % number("key_count") : random.nextLong(number("key_count"));
+      long key = kind.equals("sequence") ? number / topics.length % number("key_count") : random.nextLong(number("key_count"));
       if (kind.equals("zipf")) key = Math.abs(Arrays.binarySearch(weights, random.nextDouble(weights[weights.length - 1])) + 1);
       TopicPartition turn = partitions.get((int) (number % partitions.size()));
       if (kind.equals("each-partition")) send(turn.topic(), turn.partition(), null, null);

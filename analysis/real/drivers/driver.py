@@ -247,7 +247,7 @@ def keys() -> Iterator[bytes | None]:
     kind, count = JOB["keys"], int(JOB["key_count"])
     weights = list(itertools.accumulate(1 / rank for rank in range(1, count + 1))) if kind == "zipf" else None
     for number in itertools.count():
-        key = number % count if kind == "sequence" else random.choices(range(count), cum_weights=weights)[0]
+        key = number // len(TOPICS) % count if kind == "sequence" else random.choices(range(count), cum_weights=weights)[0]
         yield None if kind in ("none", "each-partition") else b"key-%d" % key
 
 

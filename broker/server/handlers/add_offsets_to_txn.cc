@@ -12,8 +12,7 @@ Task<wire::AddOffsetsToTxnResponse> handle_add_offsets_to_txn(
   wire::AddOffsetsToTxnResponse response;
   transactions::AddPartitions add;
   add.producer = {request.producer_id, request.producer_epoch};
-  const int32_t keeper =
-      groups::partition_of_group(request.group_id, broker.groups.config().partitions);
+  const int32_t keeper = broker.groups.config().partition_of(request.group_id);
   add.partitions.insert({std::string(metadata::kOffsetsTopicName), keeper});
   const transactions::Reply reply =
       co_await broker.transactions.add_partitions(request.transactional_id, std::move(add));

@@ -34,8 +34,7 @@ Keeper keeper_of(const BrokerContext& broker, const std::string& key, int8_t key
             broker.share_coordinator.partition_of(key)};
   if (key_type == kTransactionKey)
     return {std::string(metadata::kTransactionsTopicName), broker.transactions.partition_of(key)};
-  return {std::string(metadata::kOffsetsTopicName),
-          groups::partition_of_group(key, broker.groups.config().partitions)};
+  return {std::string(metadata::kOffsetsTopicName), broker.groups.config().partition_of(key)};
 }
 
 FindCoordinatorResponse::Coordinator find(BrokerContext& broker, std::string_view listener,

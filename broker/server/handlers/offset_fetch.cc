@@ -101,7 +101,7 @@ bool hide_unstable(BrokerContext& broker, Group& answers) {
 // no successor. With too few in-sync replicas nothing commits, and offsets stay readable as in
 // Kafka.
 bool can_confirm(BrokerContext& broker, const std::string& group) {
-  const int32_t index = groups::partition_of_group(group, broker.groups.config().partitions);
+  const int32_t index = broker.groups.config().partition_of(group);
   const Partition* partition = broker.replicas.find(metadata::kOffsetsTopicName, index);
   return partition != nullptr && !partition->leader.followers.empty() &&
          !partition->leader.is_under_min_isr();

@@ -93,8 +93,7 @@ Task<std::vector<KafkaError>> commit_offsets(BrokerContext& broker,
                                              groups::OffsetCommit commit, bool adds) {
   const std::string topic(metadata::kOffsetsTopicName);
   const size_t count = commit.offsets.size();
-  const int32_t keeper =
-      groups::partition_of_group(request->group_id, broker.groups.config().partitions);
+  const int32_t keeper = broker.groups.config().partition_of(request->group_id);
   const Partition* partition = broker.replicas.find(topic, keeper);
   if (partition == nullptr || !partition->leads)
     co_return std::vector<KafkaError>(count, KafkaError::kNotCoordinator);

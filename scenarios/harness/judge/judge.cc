@@ -26,7 +26,6 @@
 #include "scenarios/harness/plan/knobs.h"
 #include "scenarios/harness/programs/quorum_facts.h"
 #include "scenarios/harness/repair/candidates.h"
-#include "scenarios/harness/run/simulation.h"
 #include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/releases.h"

@@ -59,10 +59,11 @@ std::optional<NodeId> find_follower(const Scenario& scenario, const sim::World& 
 }  // namespace
 
 PlaceOfKey place_of_key(const Scenario& scenario) {
-  const std::string& software = scenario.cluster.software;
-  return scenario.cluster.has_own_brokers() || software.contains("faultline-broker")
-             ? &coordinator::partition_of_key
-             : &coordinator::partition_in_kafka;
+  const bool is_as_kafka =
+      scenario.cluster.has_own_brokers()
+          ? scenario.rules != RuleSet::kFaultline && scenario.placement == Placement::kKafka
+          : !scenario.cluster.software.contains("faultline-broker");
+  return is_as_kafka ? &coordinator::partition_in_kafka : &coordinator::partition_of_key;
 }
 
 AssignedPartition partition_of_role(const Scenario& scenario, const Role& role) {

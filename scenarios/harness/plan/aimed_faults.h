@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "broker/base/ids.h"
+#include "broker/coordinator/key_place.h"
 #include "model/check/suite.h"
 #include "scenarios/harness/schema/role.h"
 #include "scenarios/harness/schema/scenario.h"
@@ -17,7 +18,7 @@ namespace faultline::scenarios {
 
 // Returns the function by which the scenario's brokers give a group or transactional.id a
 // partition.
-using PlaceOfKey = int32_t (*)(std::string_view key, int32_t partitions);
+using coordinator::PlaceOfKey;
 PlaceOfKey place_of_key(const Scenario& scenario);
 
 // Returns the partition whose leader has the role. For a controller, it has no topic.

@@ -8,6 +8,7 @@
 
 #include "broker/metadata/releases.h"
 #include "broker/server/broker.h"
+#include "scenarios/harness/plan/aimed_faults.h"
 #include "scenarios/harness/programs/quorum_facts.h"
 #include "scenarios/harness/programs/run_security.h"
 #include "scenarios/harness/schema/config.h"
@@ -228,6 +229,7 @@ struct AllRules {
 
 AllRules rules_of(const Scenario& scenario) {
   AllRules rules;
+  rules.client.spreads_as_java = scenario.placement == Placement::kKafka;
   const auto leave_out = [&rules](std::span<const char* const> names) {
     rules.set({names.begin(), names.end()}, false);
   };
@@ -421,6 +423,8 @@ std::unique_ptr<sim::Program> make_broker_program(Env& env, const Scenario& scen
   config.rules = rules.log;
   config.cluster_rules = rules.cluster;
   config.transaction_rules = rules.transactions;
+  config.ring_topics = ring_topics_of(scenario);
+  config.place_of_key = place_of_key(scenario);
   const bool was_changed = machine.release != sim::BrokerRelease::kSame;
   config.metadata_version_max =
       metadata_version_of(was_changed ? machine.release : scenario.cluster.release);

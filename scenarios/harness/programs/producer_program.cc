@@ -171,7 +171,9 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
       record.partition = next.partition;
     } else {
       record.topic = client_.topics[static_cast<size_t>(number) % client_.topics.size()];
-      if (client_.keys.distribution != KeyDistribution::kNone) record.key = make_key(number);
+      const int64_t in_topic =
+          config_.safety.spreads_as_java ? number / std::ssize(client_.topics) : number;
+      if (client_.keys.distribution != KeyDistribution::kNone) record.key = make_key(in_topic);
     }
     if (!client_.samples.empty())
       fill_from_sample(number, record);

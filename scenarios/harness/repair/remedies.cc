@@ -279,6 +279,8 @@ std::vector<Remedy> for_clients() {
       {kClientWaits, "request.timeout.ms", {lower(kClients, "request.timeout.ms", fixed(5000))}},
       {kClientWaits, "reconnect.backoff.max.ms", {lower(kClients, "reconnect.backoff.max.ms", fixed(1000))}},
       {kClientWaits, "metadata.max.age.ms", {lower(kClients, "metadata.max.age.ms", fixed(5000))}},
+      {kClientWaits, "buffer.memory", {raise(kProducers, "buffer.memory", times(8, 32 << 20))}},
+      {kClientWaits, "buffer.memory", {lower(kProducers, "batch.size", fixed(16'384))}},
       {kClientWaits, "linger.ms", {lower(kProducers, "linger.ms", fixed(100))}},
       {kClientWaits, "fetch.max.wait.ms", {lower(kConsumers, "fetch.max.wait.ms", fixed(500))}},
       // Half of the default max.request.size.
@@ -296,7 +298,7 @@ const std::vector<Change>& changes_for_idempotence() {
       set(kProducers, "enable.idempotence", "true"), set(kProducers, "acks", "all"),
       lower(kProducers, "max.in.flight.requests.per.connection", fixed(5)),
       raise(kProducers, "retries",
-            [](const Place& at) { return at.now == 0 ? INT32_MAX : at.now; })};
+            [](const Change::Place& at) { return at.now == 0 ? INT32_MAX : at.now; })};
   return kChanges;
 }
 

@@ -7,7 +7,7 @@ faultline_library(
   SRCS library_clients.cc client_configs.cc config.cc describe_clients.cc describe_cluster.cc describe_errors.cc describe_faults.cc
        describe_operations.cc describe_security.cc describe_streams.cc
        description.cc encoding.cc json_schema.cc json_tree.cc key_table.cc outages.cc outline.cc override.cc parse.cc plan_file.cc print_json.cc profile_file.cc reader.cc reader_lists.cc report.cc
-       resolve.cc resolve_consumer.cc resolve_errors.cc resolve_operations.cc resolve_replicas.cc resolve_script.cc resolve_security.cc resolve_streams.cc rights.cc role.cc software.cc suggest.cc values.cc writer.cc broker_configs.cc
+       resolve.cc resolve_consumer.cc resolve_errors.cc resolve_load.cc resolve_operations.cc resolve_replicas.cc resolve_script.cc resolve_security.cc resolve_streams.cc rights.cc role.cc software.cc suggest.cc values.cc writer.cc broker_configs.cc
        short_forms.cc sites.cc site_links.cc workers.cc size.cc scale.cc batches.cc samples.cc yaml_text.cc
   APART releases.cc  # only it has the version
   HDRS library_clients.h config.h description.h encoding.h json_tree.h outages.h outline.h override.h parse.h plan_file.h profile_file.h reader.h releases.h report.h resolve.h rights.h role.h rule_sets.h software.h suggest.h

@@ -291,6 +291,14 @@ bool is_compacted(const Scenario& scenario, const Topic& topic) {
 }
 
 // See QuotaConfig in Kafka's source.
+metadata::RingTopics ring_topics_of(const Scenario& scenario) {
+  metadata::RingTopics ring{.has_all = scenario.placement == Placement::kLegacy};
+  for (const Topic& topic : scenario.topics)
+    if (topic.name == scenario.first_topic || (ring.first.empty() && !topic.name.starts_with("__")))
+      ring.first = topic.name;
+  return ring;
+}
+
 bool is_only_dynamic(const Scenario& scenario, std::string_view name) {
   return scenario.rules != RuleSet::kFaultline && name.ends_with(".replication.throttled.rate");
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "broker/metadata/config_defs.h"
+#include "broker/metadata/ring_topics.h"
 #include "scenarios/harness/schema/scenario.h"
 
 namespace faultline::scenarios {
@@ -48,6 +49,8 @@ std::vector<int64_t> topic_integers(const Scenario& scenario, const Topic& topic
                                     std::string_view name);
 // Returns whether the topic is compacted at any time during the run.
 bool is_compacted(const Scenario& scenario, const Topic& topic);
+
+metadata::RingTopics ring_topics_of(const Scenario& scenario);
 
 // Returns whether the broker acts on this broker or topic config. Other configs are accepted and
 // reported, but have no effect.

@@ -354,7 +354,17 @@ void describe_files(Visitor& v, UserFiles& files) {
   v.end_object();
 }
 
+constexpr Word kPlacements[] = {
+    {"kafka",
+     "As in Apache Kafka and its Java clients. On up to three brokers, b1 still leads partition 0 "
+     "of the first topic."},
+    {"legacy", "As in Faultline 0.6.0, which placed all topics around one ring of brokers."},
+};
+
 void describe_rules(Visitor& v, Scenario& scenario) {
+  v.choice({.name = "placement",
+            .doc = "Where replicas, coordinators and the load of built-in clients go."},
+           scenario.placement, kPlacements);
   v.choice({.name = "rules", .doc = "The default set of safety rules."}, scenario.rules, kRuleSets);
   v.words({.name = "rules_on", .doc = "Safety rules to enable in addition to the default set."},
           scenario.rules_on, kRules);

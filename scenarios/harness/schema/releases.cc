@@ -23,9 +23,29 @@ struct ChangedDefault {
   bool (*concerns)(const Scenario&) = nullptr;  // if no key restores it
 };
 
+bool shares_several_topics(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.clients, [](const Client& each) {
+    return each.type == ClientType::kShareConsumer && each.topics.size() > 1;
+  });
+}
+
+bool drives_several_topics(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.clients, [](const Client& each) {
+    return each.is_program() && each.keys.distribution == KeyDistribution::kSequence &&
+           each.topics.size() > 1;
+  });
+}
+
 // The oldest comes first.
 constexpr ChangedDefault kChangedDefaults[] = {
     {"0.6.0", "the default network", "cluster.network.model", "jittery"},
+    {"0.7.0", "where replicas, coordinators and the load of clients go", "placement", "legacy"},
+    {.release = "0.7.0",
+     .what = "how a share group divides several topics",
+     .concerns = &shares_several_topics},
+    {.release = "0.7.0",
+     .what = "the sequence of keys with which a library writes to several topics",
+     .concerns = &drives_several_topics},
 };
 
 constexpr std::string_view kReleaseKey = "written_by";

@@ -570,6 +570,7 @@ void resolve(Scenario& scenario, const std::string& file_name, const Places& pla
       stem = stem.substr(0, stem.rfind('.'));
     scenario.name = stem;
   }
+  scenario.first_topic = ring_topics_of(scenario).first;  // before the topics are sorted
   resolve_workers(scenario, places, report);
   resolve_links(scenario, places, report);
   if (scenario.sites.empty())
@@ -606,6 +607,7 @@ void resolve_cluster(Scenario& scenario, const Places& places, Report& report) {
   resolve_errors(scenario, places, report);
   resolve_streams(scenario, places, report);
   resolve_software(scenario, places, report);
+  if (!report.has_errors()) warn_of_unreal_load(scenario, places, report);
   if (const std::string why = report.has_errors() ? "" : objection_to_scale(scenario); !why.empty())
     report.error(places.find("scale"), "scale", why);
 }

@@ -216,8 +216,13 @@ class Divider {
     const int64_t bytes = std::max(real_bytes(batches_, client) / weight_, kModelRecordMin);
     for (const char* name : {"buffer.memory", "max.request.size"})
       client.config[name] = room(client_integer(client, name));
-    client.config["batch.size"] =
-        std::to_string(client_integer(client, "batch.size") / weight_ + bytes / 2);
+    const int64_t batch = client_integer(client, "batch.size") / weight_;
+    client.config["batch.size"] = std::to_string(batch + bytes / 2);
+    // As many batches must fit as without the added half of a record.
+    if (model_.placement == Placement::kKafka)
+      client.config["buffer.memory"] =
+          std::to_string(client_integer(client, "buffer.memory") *
+                         std::max(batch + bytes / 2, bytes) / std::max(batch, bytes));
     if (client.stands_for > 1) {
       const auto gap =
           static_cast<__int128>(client.rate.per.ns) * client.stands_for / client.rate.count;

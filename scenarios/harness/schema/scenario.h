@@ -348,6 +348,8 @@ struct UserFiles {
   bool keeps_named = true;
 };
 
+enum class Placement : uint8_t { kKafka, kLegacy };
+
 // How the defaults of a file's release differ from today's; see releases.h.
 struct Provenance {
   std::string release{};               // empty if the file is no reproduction
@@ -389,6 +391,8 @@ struct Scenario {  // NOLINT(misc-no-recursion): its parts have no parts
   // Empty, or this release: the loader has turned older defaults into explicit values.
   std::string written_by{};
   Provenance past{};  // not part of the file
+  Placement placement = Placement::kKafka;
+  std::string first_topic{};  // in the file, apart from internal ones; see ring_topics_of()
 
   // Starts the commands of applications (run/applications.h); null: applications cannot run. It is
   // not part of the file, because a scenario must not be able to start programs by itself. It must

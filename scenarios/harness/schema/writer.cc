@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "broker/base/assert.h"
+#include "scenarios/harness/schema/config.h"
 #include "scenarios/harness/schema/description.h"
 #include "scenarios/harness/schema/parse.h"
 #include "scenarios/harness/schema/releases.h"
@@ -234,6 +235,13 @@ void prune(JsonValue& value, const JsonValue& fallback) {
 JsonValue to_json_tree(const Scenario& scenario) {
   Scenario copy = scenario;
   if (is_named_as_reproduction(copy)) copy.written_by = this_release();
+  // The first topic stays the first if its placement depends on that.
+  const metadata::RingTopics ring = ring_topics_of(copy);
+  const size_t brokers = copy.sites.empty() ? copy.cluster.brokers.size() : 2;
+  if (const auto first = std::ranges::find(copy.topics, ring.first, &Topic::name);
+      first != copy.topics.end() && !ring.has_all && brokers > 1 &&
+      ring.contains(ring.first, brokers))
+    std::rotate(copy.topics.begin(), first, first + 1);
   Scenario blank;
   blank.faults.random.quiet_after = blank.time;
   Writer actual(Writer::Mode::kPruned);

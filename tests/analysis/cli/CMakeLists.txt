@@ -22,6 +22,9 @@ faultline_script_test(cli.sizing sizing_test.py ${faultline} PARTS Plans Copies 
 faultline_script_test(cli.help help_test.py ${faultline} ${broker} PARTS Pages Verbs Files LABELS sim)
 faultline_script_test(cli.balance balance_test.py ${faultline} PARTS Sums Table LABELS sim)
 faultline_script_test(cli.repairs repairs_test.py ${faultline} PARTS Everyday Trials Causes LABELS sim)
+faultline_script_test(cli.advice advice_test.py ${faultline} PARTS Timeouts Conditions Campaigns EndOfRun LABELS sim)
+faultline_script_test(cli.reproductions reproductions_test.py ${faultline} PARTS Defaults Shrinking LABELS sim)
+faultline_script_test(cli.placement placement_test.py ${faultline} PARTS Replicas Answers Clients LABELS sim)
 faultline_script_test(cli.story story_test.py ${faultline} PARTS Templates Story LABELS sim)
 faultline_script_test(cli.scale scale_test.py ${faultline} PARTS Quick LABELS sim)
 faultline_script_test(cli.scale scale_test.py ${faultline} PARTS Large LABELS clients other-registries)  # a turn of CI

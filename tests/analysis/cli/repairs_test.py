@@ -75,7 +75,6 @@ class Trials(Case):
     def test_what_was_not_simulated_says_so(self):
         self.assertRegex(self.call("run", UNCLEAN, "--no-try"), r"REPAIR +for LOST\n  try +\(not simulated\) --set")
         self.assertFalse(any(each["simulated"] for each in worst(self.play(UNCLEAN, "--no-try"), "lost")[1]["repairs"]))
-        self.assertIn("(not simulated)", self.call("check", EVERYDAY["long broker session"][3], "--seeds", "1..2"))
 
     def test_a_pair_is_found_where_neither_setting_helps_alone(self):
         played = scenario([shop(ONE)], [{**CUT_OFF, "groups": [["b1"], ["b2", "b3"]], "for": "25s"}, fault("disk_replaced", "b1", 34, restart_after="10s")],
@@ -102,7 +101,7 @@ class Trials(Case):
     def test_the_effect_is_the_wait_that_a_limit_measures(self):
         played = scenario([shop(ALL)], [fault("kill", "b1", 10, restart_after="25s")], topic={"partitions": 6, "replication": 3})
         told = worst(self.play(played), "stall")[1]
-        repaired = self.play(played, "--no-try", "--set", *told["try"], "--set", "expect.write_silence_max=1s", codes=(1,))
+        repaired = self.play(played, "--no-try", *(f"--set={each}" for each in told["try"]), "--set", "expect.write_silence_max=1s", codes=(1,))
         wait_ms, stall = worst(repaired, "stall")
         self.assertIn(f"writes wait for {wait_ms / 1000:.1f} s instead of", told["repairs"][0]["effect"])
         self.assertNotIn("cluster.config.broker.session.timeout.ms=9000", stall["try"])
@@ -110,9 +109,7 @@ class Trials(Case):
     def test_a_repair_says_if_it_weakens_durability_and_none_adds_a_loss(self):
         self.assertIn("weakens durability", self.call("run", EVERYDAY["every replica is needed"][3]))
         safe = {**UNCLEAN, "topics": {"orders": {"replicas": [["b1", "b3"]]}}, "cluster": {"brokers": ["b1", "b3"], "controllers": 1}}
-        [repair] = worst(self.play(safe), "stall")[1]["repairs"]
-        self.assertEqual((repair["best"], repair["weakens_durability"]), (False, True))
-        self.assertIn("then loses", repair["effect"])
+        self.assertEqual(worst(self.play(safe), "stall")[1]["repairs"], [], "only an unclean election would end this stall")
 
     def test_a_loss_that_no_setting_prevents_says_so(self):
         played = scenario([shop(ALL)], [fault("disk_replaced", "b1", 10, restart_after="2s")], ["b1"], cluster={"brokers": 1}, time=20)

@@ -46,10 +46,12 @@ TEST(ImportedScenario, has_the_nodes_topics_and_settings_of_the_cluster) {
   EXPECT_EQ(scenario.cluster.brokers[1].id, "b12");
   EXPECT_EQ(scenario.cluster.brokers[1].rack, "b");
   EXPECT_EQ(scenario.cluster.controllers.size(), 3U);
-  EXPECT_EQ(scenario.cluster.config, (scenarios::ConfigValues{{"min.insync.replicas", "2"}}));
-  ASSERT_EQ(scenario.topics.size(), 2U);
-  EXPECT_EQ(scenario.topics[1].replicas[1], (std::vector<std::string>{"b12", "b13", "b11"}));
-  EXPECT_EQ(scenario.topics[1].config, (scenarios::ConfigValues{{"cleanup.policy", "compact"}}));
+  EXPECT_EQ(scenario.cluster.config,
+            (scenarios::ConfigValues{{"min.insync.replicas", "2"},
+                                     {"offsets.topic.num.partitions", "1"}}));
+  ASSERT_EQ(scenario.topics.size(), 3U);
+  EXPECT_EQ(scenario.topics[2].replicas[1], (std::vector<std::string>{"b12", "b13", "b11"}));
+  EXPECT_EQ(scenario.topics[2].config, (scenarios::ConfigValues{{"cleanup.policy", "compact"}}));
   ASSERT_EQ(scenario.clients.size(), 2U);
   EXPECT_EQ(scenario.clients[0].rate.count, 150);  // orders gets three quarters of the traffic
   EXPECT_EQ(scenario.clients[1].rate.count, 50);
@@ -68,7 +70,7 @@ TEST(ImportedScenario, keeps_a_default_that_overrides_the_brokers_and_is_valid) 
                     {.name = "a-1", .members = 1, .lag = {{"orders", 0}}}};
   const scenarios::Scenario scenario =
       parsed(scenario_of(read(kTwoTopics), details, "kafka-1:9092"));
-  EXPECT_EQ(scenario.topics.at(1).config, (scenarios::ConfigValues{{"min.insync.replicas", "1"}}));
+  EXPECT_EQ(scenario.topics.at(2).config, (scenarios::ConfigValues{{"min.insync.replicas", "1"}}));
 }
 
 TEST(ImportedScenario, has_the_groups_that_are_at_work_whatever_they_are_called) {
@@ -89,6 +91,21 @@ TEST(ImportedScenario, has_the_groups_that_are_at_work_whatever_they_are_called)
             "group-billing---EU-2=billing / EU group-billing---EU-=billing - EU ");
   ASSERT_EQ(imported.notes.size(), 1U);
   EXPECT_EQ(imported.notes[0], "1 group without members is not part of the scenario");
+}
+
+TEST(ImportedScenario, keeps_the_topics_of_coordinators_and_names_the_dropped_ones) {
+  LiveDetails details;
+  details.topics["__consumer_offsets"] = {{"min.insync.replicas", "2"}};
+  const Imported imported = scenario_of(read(R"({"version":1,"partitions":[
+{"topic":"__consumer_offsets","partition":0,"replicas":[2,1]},{"topic":"__canary","partition":0,"replicas":[1]},
+{"topic":"orders","partition":0,"replicas":[1]}]})"),
+                                        details, "kafka-1:9092");
+  const scenarios::Scenario scenario = parsed(imported);
+  EXPECT_EQ(scenario.topics.at(0).replicas.at(0), (std::vector<std::string>{"b2", "b1"}));
+  EXPECT_EQ(scenario.topics.at(0).config.at("min.insync.replicas"), "2");
+  EXPECT_EQ(scenario.cluster.config.at("offsets.topic.num.partitions"), "1");
+  EXPECT_EQ(scenario.clients.size(), 1U);
+  EXPECT_EQ(imported.notes.at(0), "the internal topic __canary is not part of the scenario");
 }
 
 TEST(ImportedScenario, begins_with_all_brokers_and_says_so) {

@@ -4,5 +4,5 @@ faultline_fuzzer(deployment_files_fuzz SRCS files_fuzz.cc DEPS faultline_deploym
 faultline_script_test(cli.review review_test.py ${faultline} LABELS sim)
 faultline_script_test(cli.review inputs_test.py ${faultline} PARTS Files LABELS sim)
 faultline_script_test(cli.review inputs_test.py ${faultline} PARTS Rendering LABELS sim NEEDS renderers)
-faultline_script_test(cli.review change_test.py ${faultline} PARTS Base TwoSteps Rollout Patch LABELS sim)
+faultline_script_test(cli.review change_test.py ${faultline} PARTS Base TwoSteps OtherHarm Rollout Patch LABELS sim)
 faultline_script_test(cli.review environments_test.py ${faultline} PARTS Placement Differences Bases Values LABELS sim)

@@ -200,7 +200,48 @@ class TwoSteps(Case):
         self.assertEqual(self.review("."), (0, ["transactions warning"]))
 
 
+class OtherHarm(Case):
+    # By kind: the settings of a producer that cause it, and the finding.
+    SHOWN = (("lost", "acks=1", "acks error"),
+             ("refused", "delivery.timeout.ms=5000\nrequest.timeout.ms=4000", "delivery.timeout.ms note"),
+             ("doubled", "enable.idempotence=false\nrequest.timeout.ms=3000", "enable.idempotence note"),
+             ("out_of_order", "enable.idempotence=false\nrequest.timeout.ms=3000", "enable.idempotence note"))
+    NOT_SUFFERED = (("processed_twice dropped", "no client of a review turns inputs into results"),
+                    ("aborted_but_read", "its consumers read uncommitted records"),
+                    ("unsent", "one record a second fills no buffer"),
+                    ("never_processed finished_again", "no consumer fails, so only a loss of records or offsets causes these"),
+                    ("not_read_back unrecovered clients_ended", "only a partition or coordinator that stays away causes these, which is a weakness"))
+
+    def test_each_kind_is_shown_unless_no_setting_of_a_review_can_cause_it(self):
+        for kind, settings, finding in self.SHOWN:
+            self.write({"k.yaml": cluster(), "producer.properties": "key.serializer=x\n" + settings})
+            self.assertEqual(self.review("."), (int(kind == "lost"), [finding]))
+            self.assertGreater(self.first["harm"][kind], 0, kind)
+            self.assertNotRegex(" ".join(each for each in self.result["survives"] if "any-topic" in each), self.first["failure"])
+        self.assertCountEqual([each[0] for each in self.SHOWN] + " ".join(each[0] for each in self.NOT_SUFFERED).split(), self.first["harm"])
+
+    def test_a_new_note_changes_no_exit_code(self):
+        self.write({"before/p.properties": "acks=all", "after/p.properties": "acks=all\n" + self.SHOWN[1][1]})
+        self.assertEqual(self.change(cluster(), cluster()), (0, ["delivery.timeout.ms note"]))
+
+    def test_a_scenario_may_name_a_profile(self):
+        self.write({"mine.json": "{}", "s.yaml": "version: 1\ncluster: {brokers: 1, profile: mine.json}\ntopics: {orders: {}}\n"})
+        self.assertEqual(self.review("s.yaml"), (1, ["one-broker error"]))
+
+    def test_a_factor_in_a_mounted_configmap_is_not_dropped(self):
+        workload = ("---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: meter}\nspec: {template: {spec: {containers: [{image: meter}],"
+                    " volumes: [{name: v, configMap: {name: settings}}]}}}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
+                    "data:\n  settings.yaml: |\n    kafka:\n      replication_factor: ")
+        self.assertEqual(self.change(cluster() + workload + "3\n", cluster() + workload + "1\n"), (2, []))
+        self.assertIn(f"k.yaml:{len((cluster() + workload).splitlines())}: this may describe", self.result["errors"][0])
+
+
 class Rollout(Case):
+    def test_the_minimum_is_blamed_for_a_single_replica_only_before_kafka_3_7(self):
+        for version, findings in (("3.7.0", []), ("3.6.2", ["too-few-in-sync error"])):
+            before, after = (cluster(default=1, least=least, more="\n    version: " + version) for least in (1, 2))
+            self.assertEqual(self.change(before, after), (len(findings), findings))
+
     def test_a_raised_default_leaves_topics_weak(self):
         self.assertEqual(self.change(cluster(default=1), cluster()), (0, ["kept-replicas note"]))
         self.assertGreater(self.first["lost"], 0)

@@ -72,24 +72,6 @@ TEST(Partitioner, puts_every_key_where_kafka_put_it) {
   EXPECT_GE(records, 60);
 }
 
-TEST(Partitioner, range_gives_contiguous_blocks_and_the_rest_to_the_first) {
-  EXPECT_EQ(range_assignment(7, 3, 0), (std::vector<int32_t>{0, 1, 2}));
-  EXPECT_EQ(range_assignment(7, 3, 1), (std::vector<int32_t>{3, 4}));
-  EXPECT_EQ(range_assignment(7, 3, 2), (std::vector<int32_t>{5, 6}));
-  EXPECT_TRUE(range_assignment(2, 3, 2).empty());
-}
-
-RC_GTEST_PROP(Partitioner, range_covers_every_partition_once, ()) {
-  const auto partitions = *rc::gen::inRange(0, 200);
-  const auto members = *rc::gen::inRange(1, 30);
-  std::vector<int32_t> all;
-  for (int32_t member = 0; member < members; ++member)
-    for (const int32_t partition : range_assignment(partitions, members, member))
-      all.push_back(partition);
-  RC_ASSERT(all.size() == static_cast<size_t>(partitions));
-  for (int32_t i = 0; i < partitions; ++i) RC_ASSERT(all[static_cast<size_t>(i)] == i);
-}
-
 TEST(Partitioner, round_robin_goes_round_whatever_was_written) {
   KeylessPartitioner keyless(KeylessStrategy::kRoundRobin, 1000);
   for (const int32_t expected : {0, 1, 2, 0, 1, 2, 0}) {

@@ -12,6 +12,7 @@ namespace {
 // `racks` has the rack of each broker, starting with broker 1. "" is no rack; a leading "!" marks a
 // broker that is down.
 std::string place(const std::vector<std::string>& racks, PlacementSpec spec) {
+  spec.ring_start = spec.ring_start.value_or(0);  // tests/kafka/policies covers the other method
   MetadataImage image;
   for (std::string rack : racks) {
     const auto id = static_cast<int32_t>(image.brokers.size() + 1);
@@ -27,7 +28,7 @@ std::string place(const std::vector<std::string>& racks, PlacementSpec spec) {
 }
 
 TEST(Placement, goes_round_the_brokers) {
-  const PlacementSpec spec{.count = 3, .replication_factor = 2, .start = 4};
+  const PlacementSpec spec{.count = 3, .replication_factor = 2, .ring_start = 4};
   EXPECT_EQ(place({"", "", ""}, spec), "2 3, 3 1, 1 2");
 }
 

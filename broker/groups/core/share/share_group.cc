@@ -90,8 +90,11 @@ void share_out(const std::vector<PartitionId>& partitions, std::vector<Sharer> m
     Partitions& most = std::ranges::max_element(members, {}, &Sharer::load)->own;
     Partitions& fewest = std::ranges::min_element(members, {}, &Sharer::load)->own;
     if (most.size() <= fewest.size() + 1) break;
-    const auto is_new = [&fewest](const PartitionId& each) { return !fewest.contains(each); };
-    fewest.insert(most.extract(std::ranges::find_if(most, is_new)));
+    // The number decides before the topic, so that a new member gets a part of each topic.
+    const auto order = [&fewest](const PartitionId& each) {
+      return std::pair(fewest.contains(each), each.partition);
+    };
+    fewest.insert(most.extract(std::ranges::min_element(most, {}, order)));
   }
   for (Sharer& member : members) member.target->merge(member.own);
 }

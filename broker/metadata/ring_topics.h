@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// RingTopics: the topics that are not placed as in Kafka, but around a fixed ring of brokers. On up
+// to three brokers, those are the first topic and the internal ones, so that a small example can
+// rely on broker 1 leading partition 0.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace faultline::metadata {
+
+struct RingTopics {
+  bool contains(std::string_view topic, size_t brokers) const {
+    return has_all || (brokers <= 3 && (topic == first || topic.starts_with("__")));
+  }
+
+  bool has_all = false;  // as until 0.6.0
+  std::string first{};   // empty: the topic that is created while there is no other
+};
+
+}  // namespace faultline::metadata

@@ -1,0 +1,94 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Goal: a reproduction keeps the defaults of its release, and says so if it no longer reproduces.
+Method: scenarios of earlier releases, and what `shrink` writes."""
+import json
+import re
+import shlex
+import subprocess
+import unittest
+
+from everyday_harms import ALONE, fault, scenario, shop
+from repairs_test import FAULTLINE, Case
+
+# Release 0.5.1 shrank this, and it needs the network of that release.
+OLD = {"version": 1, "name": "b07-behind-found", "seed": 3, "until": {"time": "8s", "settle": "5s"}, "schedule": "fifo",
+       "cluster": {"brokers": 3, "config": {"broker.heartbeat.interval.ms": 500, "broker.session.timeout.ms": 2000, "replica.lag.time.max.ms": 1000}},
+       "topics": {"orders": {"partitions": 3, "replication": 3}}, "clients": [{**shop(stop="3s", rate="30/s"), "id": "p1"}],
+       "faults": {"timeline": [fault("pause", "b3", 2.1, **{"for": "3s"}), fault("link_stall", "b3", 4.5, **{"for": "2s"})]},
+       "rules_off": ["join_at_high_watermark"], "expect": {"verdict": "violated", "violated": "complete-candidates"}}
+DATED = {**OLD, "written_by": "0.5.1"}
+
+
+class Defaults(Case):
+    def text(self, *words, code=0):
+        return " ".join(self.call(*words, codes=(code,)).split())
+
+    def canonical(self, played, *words):
+        return json.loads(self.call("lint", played, "--canonical", *words))
+
+    def test_a_dated_file_keeps_its_defaults_and_says_how_to_use_those_of_today(self):
+        for text in (self.text("run", DATED, code=1), self.text("check", DATED, "--seeds", "3..3"), self.text("lint", DATED)):
+            [today] = re.findall(r"defaults of 0.5.1 \(cluster.network.model=jittery.*?\); --set (\S+) uses today's", text)
+        self.assertNotIn("DEFAULTS", self.text("run", DATED, "--set", today))
+
+    def test_a_missing_violation_is_not_reproduced_and_the_printed_setting_restores_it(self):
+        for text in (self.text("run", OLD), self.text("check", OLD, "--seeds", "3..3", code=1)):
+            [restoring] = re.findall(r"RESULT not reproduced.*0.6.0 changed the default network, which --set (\S+) restores", text)
+            self.assertNotIn("passed", text)
+        self.assertIn("RESULT failed", self.text("run", OLD, "--set", restoring, code=1))
+
+    def test_explicit_values_win_also_after_the_file_is_written_again(self):
+        self.assertEqual(self.canonical(DATED)["cluster"]["network"], {"model": "jittery"})
+        for written in (self.canonical(DATED, "--set", "cluster.network.model=datacenter"),
+                        self.canonical({**DATED, "cluster": {"brokers": 3, "network": {"model": "datacenter"}}})):
+            self.assertNotIn("network", written["cluster"])
+            self.assertEqual(self.canonical(written), written)
+
+    def test_only_the_name_of_a_reproduction_implies_a_release(self):
+        for name, placement in (("my-shrunk", "legacy"), ("b40-twin", "legacy"), ("orders-went-back", "legacy"), ("lost-and-found", None), ("rolling-restart", None)):
+            self.assertEqual(self.canonical({**OLD, "name": name}).get("placement"), placement, name)
+
+    def test_each_site_gets_the_older_default(self):
+        sites = self.canonical({"version": 1, "written_by": "0.5.0", "sites": {"a": {"brokers": 1}, "b": {"brokers": 1}},
+                                "links": [{"between": ["a", "b"], "latency": "5ms"}], "topics": {"orders": {}}, "clients": [shop()]})["sites"]
+        self.assertEqual([each["network"]["model"] for each in sites.values()], ["jittery"] * 2)
+
+    def test_a_change_that_no_key_restores_is_named(self):
+        worker = {"id": "w", "type": "share-consumer", "topics": ["a", "orders"], "config": {"group.id": "w"}}
+        played = {**OLD, "rules_off": [], "topics": {"a": {}, "orders": {}}, "clients": [*OLD["clients"], worker], "faults": {}}
+        self.assertRegex(self.text("run", played), "not reproduced.*share group divides several topics, which no key restores")
+
+    def test_a_release_has_three_numbers(self):
+        self.assertIn("expected a release", self.text("lint", {**OLD, "written_by": "0.5"}, code=64))
+        self.assertIn("warning", self.text("lint", {**OLD, "written_by": "10.0.0"}))
+
+
+class Shrinking(Case):
+    def shrink(self, played):
+        test = self.file.with_name("test.json")
+        text = self.call("shrink", played, "--test", test, "--budget", "5m")
+        return text, json.loads(test.read_text())
+
+    def test_a_fragile_test_gets_a_warning_and_a_check_that_fails(self):
+        text, test = self.shrink(DATED)
+        self.assertIn("written_by", test)
+        runs = self.seeds(test, f"{test.get('seed', 1) + 1}..{test.get('seed', 1) + 20}")
+        self.assertIn(f"also fails with {sum(run['report']['verdict'] == 'violated' for run in runs)} of 20 other seeds", text)
+        command = shlex.split(re.search(r"(?s)warning .*faultline (check \S+ --seeds \S+)", text)[1])
+        self.assertEqual(subprocess.run([FAULTLINE, *command], capture_output=True, check=False).returncode, 1)
+
+    def test_a_robust_test_gets_no_warning(self):
+        text, _ = self.shrink(scenario([shop(value_size="2kB", arrivals="even")], [], ["b1"], {"max.message.bytes": 500}, cluster=ALONE, time=2, expect={"refused_max": 0}))
+        self.assertIn("also fails with 20 of 20 other seeds", text)
+        self.assertNotIn("warning", text)
+
+    def test_what_ends_the_wait_behind_a_timeout_also_cures_the_small_scenario(self):
+        _, test = self.shrink(scenario([shop({"delivery.timeout.ms": 20000, "request.timeout.ms": 4000}, rate="4/s")], [fault("kill", "b1", 5, restart_after="55s")],
+                                       topic={"partitions": 2, "replication": 3}, cluster={"config": {"broker.session.timeout.ms": 30000}}, time=70, expect={"refused_max": 0}))
+        self.call("run", test, "--no-try", codes=(1,))
+        self.call("run", test, "--no-try", "--set", "cluster.config.broker.session.timeout.ms=6000", codes=(0, 2))
+
+
+if __name__ == "__main__":
+    unittest.main()
