@@ -8,7 +8,7 @@ import sys
 from source import files, linted
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-PER_FILE = ("layers", "identifiers", "coroutines", "sizes", "openings", "event_types")
+PER_FILE = ("layers", "identifiers", "coroutines", "sizes", "openings", "event_types", "shadows")
 
 
 def findings(rule):

@@ -12,6 +12,7 @@ import event_types
 import identifiers
 import layers
 import openings
+import shadows
 import sizes
 from lint import ROOT
 from source import code_only
@@ -41,6 +42,13 @@ class EventTypes(RuleTest):
         self.catches(event_types, "broker/history/x.h", declared.format("Unlisted"), "Unlisted")
         self.accepts(event_types, "broker/history/x.h", declared.format("LogAppended"))
         self.accepts(event_types, "sim/disk/x.h", declared.format("Unlisted"))
+
+
+class Shadows(unittest.TestCase):
+    def test_a_constant_of_a_header_in_the_same_folder_and_namespace_is_reported(self):
+        for space, lines in (("scenarios", [3]), ("other", [])):
+            text = f"namespace faultline::{space} {{\nnamespace {{\nconstexpr Duration kRetryAfter = seconds(1);\n"
+            self.assertEqual([line for line, _ in shadows.check("scenarios/harness/programs/new.cc", text)], lines)
 
 
 class Layers(RuleTest):

@@ -35,7 +35,7 @@ namespace {
 
 using wire::KafkaError;
 
-constexpr Duration kRetryAfter = milliseconds(500);
+constexpr Duration kAdminRetry = milliseconds(500);
 constexpr Duration kAtOnce =
     seconds(1);  // shorter than any timeout after which a request is resent
 constexpr size_t kBrokersReadBack = 8;
@@ -87,7 +87,7 @@ class AdminProgram final : public sim::Program {
           confirmations_.back() = is_at_once ? Confirmation::kAtOnce : Confirmation::kLate;
           break;
         }
-        const Result<void> waited = co_await env_.sleep(kRetryAfter);
+        const Result<void> waited = co_await env_.sleep(kAdminRetry);
         if (!waited) co_return;
       }
     }
@@ -171,7 +171,7 @@ class AdminProgram final : public sim::Program {
     const Instant done = env_.clock.now();
     // With episodes, the end of the workload moves.
     while (scenario_.faults.has_episodes() && env_.clock.now() + kTail < signals_.workload_end)
-      CO_TRY(co_await env_.sleep(kRetryAfter));
+      CO_TRY(co_await env_.sleep(kAdminRetry));
     const Instant at = signals_.workload_end - kTail;
     if (done + kOperationBound > at || has_applications(scenario_)) co_return Result<void>{};
     CO_TRY(co_await env_.timers.sleep_until(at));

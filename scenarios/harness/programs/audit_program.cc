@@ -25,6 +25,8 @@
 namespace faultline::scenarios {
 namespace {
 
+constexpr Duration kAuditRetry = milliseconds(500);
+
 constexpr int kBadBatchesMax = 5;          // consecutive responses with a corrupt batch
 constexpr uint64_t kAuditConsumer = 1000;  // the number of its first consumer in events
 constexpr size_t kPartitionsOfReader = 50;
@@ -74,7 +76,7 @@ class AuditReader {
       Result<Offset> offset = co_await consumer_.offset_for(partition, which);
       if (offset || offset.error().code == ErrorCode::kCancelled) co_return offset;
       if (may_elect) co_await elect(partition);
-      CO_TRY(co_await env_.sleep(kRetryAfter));
+      CO_TRY(co_await env_.sleep(kAuditRetry));
     }
   }
 
@@ -179,7 +181,7 @@ class AuditReader {
       bad_batches = is_bad ? bad_batches + 1 : 0;
       why_ = records ? std::string("no answer") : records.error().to_string();
       if (bad_batches >= kBadBatchesMax || env_.clock.now() >= deadline) co_return false;
-      if (!records) CO_TRY(co_await env_.sleep(kRetryAfter));
+      if (!records) CO_TRY(co_await env_.sleep(kAuditRetry));
     }
   }
 
@@ -304,7 +306,7 @@ class AuditProgram final : public sim::Program {
       Result<Counts> found = co_await admin_.topics();
       while (!found) {
         if (found.error().code == ErrorCode::kCancelled) co_return std::unexpected(found.error());
-        CO_TRY(co_await env_.sleep(kRetryAfter));
+        CO_TRY(co_await env_.sleep(kAuditRetry));
         found = co_await admin_.topics();
       }
       counts = std::move(*found);
