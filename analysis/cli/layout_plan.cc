@@ -22,7 +22,7 @@ Exit layout_plan(const LayoutOptions& options, const Console& console) {
                              : sizing_text(*needs, *sizing, assumed));
   if (!options.json) {
     const std::string command =
-        creation_command(*sizing, options.out.empty() ? "plan.json" : options.out);
+        creation_command(*needs, *sizing, options.out.empty() ? "plan.json" : options.out);
     console.print(fmt::format(
         "\nto create the topic as planned (brokers take turns among the racks){}:\n  {}\n",
         options.out.empty() && command.contains("plan.json") ? ",\nadd -o plan.json, and run" : "",

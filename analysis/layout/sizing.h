@@ -96,7 +96,8 @@ std::vector<std::pair<std::string_view, double>> peak_uses(const Needs& needs, c
                                                            bool kafka_places = false);
 // Returns the command that creates the topic as planned. If there is a `file` with the plan, and
 // the list of replicas is long, the command reads it from there.
-std::string creation_command(const Sizing& sizing, const std::string& file = {});
+std::string creation_command(const Needs& needs, const Sizing& sizing,
+                             const std::string& file = {});
 
 // Returns the state to which `peak` applies, e.g. "with a rack down".
 std::string outage_text(const Sizing& sizing);

@@ -78,7 +78,7 @@ std::string outage_text(const Sizing& sizing) {
   return fmt::format("with {} down", rack ? "a rack" : counted(down.size(), "broker"));
 }
 
-std::string creation_command(const Sizing& sizing, const std::string& file) {
+std::string creation_command(const Needs& needs, const Sizing& sizing, const std::string& file) {
   constexpr size_t kPastedMax = 400;
   const Cluster& cluster = sizing.cluster;
   std::string lists;
@@ -88,10 +88,17 @@ std::string creation_command(const Sizing& sizing, const std::string& file) {
   if (!file.empty() && lists.size() > kPastedMax)
     lists = fmt::format(R"sh("$(jq -r '[.partitions[].replicas | join(":")] | join(",")' {})")sh",
                         shell_quoted(file));
-  return fmt::format(
-      "kafka-topics.sh --bootstrap-server HOST:9092 --create --topic {} \\\n    --config "
-      "min.insync.replicas={} --replica-assignment \\\n    {}",
-      cluster.topics.front().name, cluster.topics.front().min_insync, lists);
+  std::vector<std::string> lines = {
+      "kafka-topics.sh --bootstrap-server HOST:9092 --create --topic " + cluster.topics[0].name,
+      fmt::format("--config min.insync.replicas={} --config retention.ms={:.0f}",
+                  cluster.topics[0].min_insync,
+                  1000 * std::max(needs.retention_seconds, needs.remote_seconds))};
+  if (needs.remote_seconds > 0)
+    lines.push_back(
+        fmt::format("--config remote.storage.enable=true --config local.retention.ms={:.0f}",
+                    1000 * needs.retention_seconds));
+  lines.insert(lines.end(), {"--replica-assignment", lists});
+  return fmt::format("{}", fmt::join(lines, " \\\n    "));
 }
 
 std::string sizing_headline(const Sizing& sizing) {
@@ -211,7 +218,7 @@ std::string sizing_json(const Needs& needs, const Sizing& sizing,
   for (const auto& [name, use] : peak_uses(needs, sizing)) json["use"][name] = use;
   for (const auto& [name, use] : peak_uses(needs, sizing, /*kafka_places=*/true))
     json["use_if_kafka_places"][name] = use;
-  json["create_topic"] = creation_command(sizing);
+  json["create_topic"] = creation_command(needs, sizing);
   json["replacement_seconds"] = nullptr;
   if (sizing.replacement) json["replacement_seconds"] = sizing.replacement->time.seconds;
   json["alternatives"] = nlohmann::ordered_json::array();

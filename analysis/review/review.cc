@@ -97,19 +97,47 @@ class Inquest {
     for (Finding& finding : std::span(findings).subspan(first)) finding.level = level;
   }
 
+  // Returns the repairs for the causes that the first run has measured for this harm.
+  std::vector<Repair> direct_repairs(const Harm& harm, const Sample& sample) const {
+    Harmed own{.blames = review_.trials[harm.trial].of(harm.subject).blames};
+    std::erase_if(own.blames, [&](const Blame& each) { return each.harm != harm.kind->key; });
+    return repairs_for_notes(review_.deployment, sample, own);
+  }
+
+  // A repair may only keep another one from adding harm, as idempotence does for retries. Its
+  // setting is then no cause, and it becomes a part of that other repair.
+  void merge_companions(const Sample& sample) {
+    std::vector<Finding>& findings = review_.findings;
+    for (Finding& finding : findings)
+      std::erase_if(finding.harms, [&](const Harm& harm) {
+        if (harm.is_weakness()) return false;
+        const std::vector<Repair> direct = direct_repairs(harm, sample);
+        const auto is_cause = [&](const Finding& each) {
+          return std::ranges::count(direct, each.repair.id, &Repair::id) > 0;
+        };
+        const auto cause = std::ranges::find_if(findings, [&](const Finding& each) {
+          return is_cause(each) && each.level == Finding::kNote;
+        });
+        if (is_cause(finding) || cause == findings.end()) return false;
+        if (!cause->repair.text.contains(finding.repair.text))
+          cause->repair.text += ", and " + finding.repair.text;
+        cause->repair.edits.clear();
+        return true;
+      });
+    std::erase_if(findings, [](const Finding& each) { return each.harms.empty(); });
+  }
+
   void add_notes() {
+    const Sample before = sample_;
     // Harm without a candidate costs no further run.
-    std::erase_if(others_, [&](const Harm& harm) {
-      Harmed own{.blames = review_.trials[harm.trial].of(harm.subject).blames};
-      std::erase_if(own.blames, [&](const Blame& each) { return each.harm != harm.kind->key; });
-      return repairs_for_notes(review_.deployment, sample_, own).empty();
-    });
+    std::erase_if(others_, [&](const Harm& each) { return direct_repairs(each, before).empty(); });
     std::ranges::sort(others_, {}, [](const Harm& each) { return std::pair(rank_of(each), each); });
     const std::map<size_t, Trial> trials = replay(others_, {});
     std::erase_if(others_, [&](const Harm& each) {
       return toll_in(trials.at(each.trial), each).target == 0;
     });
     add_avoidable(others_, repairs_for_notes, Finding::kNote);
+    merge_companions(before);
     for (const Finding& finding : review_.findings)
       for (const Harm& harm : finding.harms)
         if (!harm.is_weakness()) review_.trials[harm.trial].damage[harm.subject].has_note = true;

@@ -172,8 +172,8 @@ class StickyPlan {
         std::ranges::all_of(readers_, is_read_by_all)) {
       deal_the_rest(cut_to_quotas());
     } else {
-      give_the_rest();
-      even_out();
+      give_the_rest(options.spreads_as_java);
+      for (const bool prefers_near : {uses_racks_, false}) even_out(prefers_near);
     }
   }
 
@@ -264,17 +264,21 @@ class StickyPlan {
     }
   }
 
-  void give_the_rest() {
-    for (auto& [partition, place] : places_)
-      if (place.owner == kNobody) give(place, least_loaded(partition, place));
+  void give_the_rest(bool begins_with_fewest_readers) {
+    std::multimap<size_t, std::pair<const TopicPartition, Place>*> rest;
+    for (auto& entry : places_)
+      if (entry.second.owner == kNobody)
+        rest.emplace(begins_with_fewest_readers ? readers_[entry.second.topic].size() : 0, &entry);
+    for (const auto& [readers, entry] : rest)
+      give(entry->second, least_loaded(entry->first, entry->second, uses_racks_));
   }
 
   // Each move reduces the sum of the squares of the loads, so the loop ends.
-  void even_out() {
+  void even_out(bool prefers_near) {
     for (bool has_moved = true; has_moved;) {
       has_moved = false;
       for (auto& [partition, place] : places_) {
-        const size_t least = least_loaded(partition, place);
+        const size_t least = least_loaded(partition, place, prefers_near);
         if (load_[least] + 1 >= load_[place.owner]) continue;
         give(place, least);
         has_moved = true;
@@ -282,10 +286,11 @@ class StickyPlan {
     }
   }
 
-  size_t least_loaded(const TopicPartition& partition, const Place& place) const {
+  size_t least_loaded(const TopicPartition& partition, const Place& place,
+                      bool prefers_near) const {
     const std::vector<size_t>& readers = readers_[place.topic];
     return *std::ranges::min_element(readers, {}, [&](size_t reader) {
-      return std::pair(load_[reader], is_far(reader, partition));
+      return std::pair(prefers_near && is_far(reader, partition), load_[reader]);
     });
   }
 

@@ -22,6 +22,7 @@ constexpr Rejection kRejections[] = {
     {"delivery.timeout.ms", Cause::kExpired, "delivery.timeout.ms"},
     {"TIMED_OUT", Cause::kExpired, "delivery.timeout.ms"},
     {"buffer.memory", Cause::kExpired, "buffer.memory"},
+    {"BUFFER_EXHAUSTED", Cause::kExpired, "buffer.memory"},
     {"max.block.ms", Cause::kExpired, "max.block.ms"},
     {"NOT_ENOUGH_REPLICAS", Cause::kTooFewInSync, "min.insync.replicas"},
     {"MESSAGE_TOO_LARGE", Cause::kDenied, "max.message.bytes"},

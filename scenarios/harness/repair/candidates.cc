@@ -30,10 +30,6 @@ std::string group_of(const Client& client) {
   return client.config.contains("group.id") ? client.config.at("group.id") : "";
 }
 
-bool is_writer(const Client& client) {
-  return client.type == ClientType::kProducer || client.type == ClientType::kProcessor;
-}
-
 // Turns one row of the table into a repair.
 class Application {
  public:
@@ -71,10 +67,9 @@ class Application {
     std::vector<std::string> programs;
     for (const Client& each : scenario_.clients) {
       if (!affects_all && !changed_.contains(each.id)) continue;
-      if (each.type == ClientType::kStream && !is_idempotent(as_processor(scenario_, each)))
-        return false;
       if (each.type == ClientType::kApplication) programs.push_back(each.id);
-      if (is_writer(each) && !is_idempotent(each)) weak.clients.insert(each.id);
+      // Processors and streams are always idempotent.
+      if (each.type == ClientType::kProducer && !is_idempotent(each)) weak.clients.insert(each.id);
       if (each.type == ClientType::kProducer)
         weak.topics.insert(each.topics.begin(), each.topics.end());
       if (each.type == ClientType::kProcessor) weak.topics.insert(each.to);
@@ -82,6 +77,7 @@ class Application {
     for (const Topic& each : scenario_.topics)
       if (affects_all || (!programs.empty() && trouble_.topics.contains(each.name)))
         weak.topics.insert(each.name);
+    const size_t before = repair_.sets.size();
     Application producers(weak);
     for (const Change& each : changes_for_idempotence()) producers.apply(each);
     std::ranges::move(producers.repair_.sets, std::back_inserter(repair_.sets));
@@ -89,7 +85,9 @@ class Application {
       repair_.words +=
           fmt::format("{}only if each producer in {} has acks=all and enable.idempotence=true",
                       repair_.words.empty() ? "" : ", but ", check::list_text(programs));
-    return safe_topics(weak, repair_);
+    if (!safe_topics(weak, repair_)) return false;
+    if (repair_.sets.size() > before) repair_.add_price("each write needs two replicas");
+    return true;
   }
 
   // Returns the new value; empty if the present one will do.
@@ -124,7 +122,8 @@ class Application {
   }
 
   bool is_meant(const Change& change, const Client& client) const {
-    const bool writes = is_writer(client);
+    const bool writes =
+        client.type == ClientType::kProducer || client.type == ClientType::kProcessor;
     const bool reads =
         client.type == ClientType::kConsumer || client.type == ClientType::kProcessor;
     if ((!writes && !reads) ||

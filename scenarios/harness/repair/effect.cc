@@ -136,7 +136,8 @@ Measured measure_harm(const HarmKind& kind, const check::Repair& repair, const C
   const auto added = [](int64_t was, int64_t is) { return is > was + was / 10 ? is - was : 0; };
   const int64_t left =
       now.own + added(old.others, now.others) + (old.is_backlog ? added(old.late, now.late) : 0);
-  std::string text = count_text(kind, static_cast<uint64_t>(left));
+  std::string text = old.is_backlog ? fmt::format("the backlog at the end is {}", left)
+                                    : count_text(kind, static_cast<uint64_t>(left));
   if (left > 0) text += fmt::format(" instead of {}", old.own);
   if (const int64_t rest = now.own + now.others + now.late - left; rest > 0)
     text += fmt::format(", apart from {} {}", rest,

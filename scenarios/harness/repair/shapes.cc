@@ -40,6 +40,20 @@ std::string longer_lists(const Topic& topic, const Cluster& cluster, size_t coun
   return fmt::format("[{}]", fmt::join(lists, ","));
 }
 
+// Returns how many such consumers keep up with the lasting producers, if each is 80% busy.
+int64_t members_for_the_rate(const Scenario& scenario, const Client& consumer) {
+  double busy = 0;
+  for (const Client& each : scenario.clients)
+    for (const std::string& topic : each.topics)
+      if (each.type == ClientType::kProducer &&
+          each.stop.value_or(scenario.time) >= scenario.time &&
+          std::ranges::count(consumer.topics, topic) > 0)
+        busy += static_cast<double>(consumer.record_time.ns) *
+                static_cast<double>(each.rate.count) / static_cast<double>(each.rate.per.ns) /
+                static_cast<double>(each.topics.size());
+  return static_cast<int64_t>(std::min(busy / 0.8, 1000.0)) + 1;
+}
+
 // A new member is a copy of one that no fault names, because `count` renames it.
 bool more_members(const Trouble& trouble, int64_t factor, Repair& repair) {
   const Scenario& scenario = trouble.scenario;
@@ -58,7 +72,8 @@ bool more_members(const Trouble& trouble, int64_t factor, Repair& repair) {
     const auto model = std::ranges::find_if(members, is_spared);
     const auto is_harmed = [&](const Client* each) { return trouble.clients.contains(each->id); };
     if (model == members.end() || std::ranges::none_of(members, is_harmed)) continue;
-    const int64_t count = factor * std::ssize(members);
+    const int64_t count = std::max(factor * std::ssize(members),
+                                   members_for_the_rate(scenario, **model) * factor / 2);
     for (const Topic& topic : scenario.topics) {
       if (std::ranges::count((*model)->topics, topic.name) == 0 || topic.partitions >= count ||
           (*model)->type == ClientType::kShareConsumer)
@@ -106,6 +121,7 @@ bool more_replicas(const Trouble& trouble, Repair& repair) {
                                             std::ssize(cluster.brokers));
     if (count <= topic->replication || topic->replicas.size() > kListsMax) continue;
     repair.sets.push_back(fmt::format("{}.replication={}", path_of(*topic), count));
+    repair.add_price("more replicas need more disk space and traffic");
     if (!topic->replicas.empty())
       repair.sets.push_back(fmt::format("{}.replicas={}", path_of(*topic),
                                         longer_lists(*topic, cluster, static_cast<size_t>(count))));

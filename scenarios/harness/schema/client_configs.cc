@@ -388,6 +388,10 @@ constexpr Word kWithoutEffect[] = {
     {"socket.connection.setup.timeout", "connection attempts time out after 10 s"},
     {"default.api.timeout.ms", "polls continue until they succeed"},
     {"metadata.max.idle.ms", "metadata is never discarded"},
+    {"bootstrap.resolve.timeout.ms", "each host name has one address"},
+    {"metadata.cluster.check.enable", "clients connect to the brokers of the scenario"},
+    {"share.acknowledgement.mode", "share consumers acknowledge each record themselves"},
+    {"share.acquire.mode", "only share consumers use it"},
     {"metadata.recovery.", "clients connect to the brokers of the scenario"},
     {"exclude.internal.topics", "topics are subscribed by name, not by pattern"},
 };

@@ -32,7 +32,7 @@ TIMEOUTS = {
     "group.consumer.session.timeout.ms": ([billing({"group.protocol": "consumer"}, name) for name in ("bill", "clerk")], DEAD_MEMBER),
     "transaction.timeout.ms": ([billing({"isolation.level": "read_committed"}), TILL], [fault("kill", "till", 10, restart_after="never")]),
     "group.share.record.lock.duration.ms": ([{"id": name, "type": "share-consumer", "topic": "orders", "record_time": "390ms", "config": {"group.id": "work"}}
-                                             for name in ("bill", "clerk")], [fault("power_loss", "bill", 15, restart_after="never")]),
+                                             for name in ("bill", "clerk")], [fault("pause", "bill", 5, **{"for": "34s"})]),
 }
 PRICES = {"finished_again": "reprocessed", "refused": "records fail"}
 
@@ -79,6 +79,13 @@ class Conditions(Case):
             self.assertIn(each, text)
         self.assertRegex(text, r"\n  effect .*\n( {10}.*\n)*  price +a short pause")
 
+    def test_a_processor_needs_only_safe_topics(self):
+        mover = {"id": "mover", "type": "processor", "topic": "orders", "to": "out", "config": {"group.id": "m", "transactional.id": "m"}}
+        played = scenario([shop(ALL, rate="5/s"), mover], self.KILL, config=TWO, time=31)
+        played["topics"]["out"] = {"replication": 3}
+        self.assertIn(["cluster.config.broker.session.timeout.ms=4000", "topics.out.config.min.insync.replicas=2"],
+                      [stall["try"] for stall in self.play(played, "--no-try")["stalls"]])
+
     def test_no_candidate_lowers_the_minimum_below_two(self):
         played = scenario([shop(ALL, rate="2/s")], [fault("stop", node, 5, restart_after="20s") for node in ("b2", "b3")], config=TWO, time=26)
         stall = worst(self.play(played, "--no-try"), "stall")[1]
@@ -116,6 +123,12 @@ class EndOfRun(Case):
             for text in (self.call("run", played, "--no-try"), self.call("check", played, "--seeds", "1..1")):
                 self.assertIn(word, text)
                 self.assertNotIn("never processed", text)
+
+    def test_the_advised_members_keep_up_in_a_longer_run(self):
+        played = scenario([shop(rate="6/s", keys={"distribution": "each-partition"}), billing({"max.poll.records": 5}, record_time="1s")], topic={}, cluster=ALONE)
+        [best] = (each for each in worst(self.play(played), "never_processed")[1]["repairs"] if each["best"])
+        self.assertIn("new partitions move keys", best["price"])
+        self.assertEqual(self.play(played, "--no-try", *sets([*best["set"], "until.time=200s"]))["harms"], [])
 
     def test_a_larger_disk_holds_the_whole_retention(self):
         played = scenario([shop(rate="2/s", value_size="100kB")], [], ["b1"], cluster={"brokers": 1, "disk": {"capacity": "4MB"}}, time=40)

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Goal: whole runs put the load where Kafka would. tests/kafka/policies compares the single policies.
 Method: scenarios whose results were measured with Kafka 4.4 and its Java clients, with and without `placement: legacy`."""
-import collections
 import json
 import random
 import re
@@ -31,11 +30,13 @@ class Runs(Case):
         return self.play(played, "--no-try", *words, codes=(0, 2))["account"]
 
     def written(self, played, *words):
-        """Returns how many records were sent to each partition."""
+        """Returns the partitions that got records."""
         run = self.file.with_name("r.flrun")
         self.call("run", played, "--no-try", "-o", run, *words, codes=(0, 2))
-        lines = subprocess.check_output([FAULTLINE, "events", run, "--kind", "client.send"], text=True)
-        return collections.Counter(re.findall(r"topic=(\S+) partition=(\d+)", lines))
+        lines = subprocess.check_output([FAULTLINE, "events", run, "--kind", "client.send_invoked"], text=True)
+        partitions = set(re.findall(r"topic=(\S+) partition=(\d+)", lines))
+        self.assertTrue(partitions, lines[:300])
+        return partitions
 
 
 class Replicas(Runs):
@@ -72,10 +73,11 @@ class Answers(Case):
             self.assertEqual("the leaders are uneven: broker 1 leads 2.00 times" in layout("score", self.file), is_uneven)
 
     def test_a_plan_shows_both_loads_and_the_command_for_its_own_replicas(self):
-        plan = json.loads(layout("plan", "--traffic", "150MB/s", "--retention", "1h", "--network", "125MB", "--survive", "rack", "--json", "-o", self.file))
-        self.assertGreater(plan["use_if_kafka_places"]["network out"], 1.2 * plan["use"]["network out"])
+        plan = json.loads(layout("plan", "--traffic", "150MB/s", "--retention", "1h", "--network", "125MB", "--consumers", "2", "--survive", "rack", "--json", "-o", self.file))
+        self.assertGreater(plan["use_if_kafka_places"]["network out"], 1.8 * plan["use"]["network out"])
         lists = [":".join(map(str, each["replicas"])) for each in json.loads(self.file.read_text())["partitions"]]
         self.assertEqual(plan["create_topic"].split()[-1], ",".join(lists))
+        self.assertIn("retention.ms=3600000 ", plan["create_topic"])
 
     def test_lint_warns_about_a_load_that_differs_from_what_the_file_suggests(self):
         for words, topic, producer, config in (
@@ -127,7 +129,7 @@ class Clients(Runs):
             count, keys = draw.choice((2, 4, 5)), draw.choice((4, 10, 20))
             played = scenario({"orders": {"count": count, "partitions": draw.randint(3, 24)}},
                               [shop(rate=f"{10 * count * keys}/s", stop="2s", value_size="1kB", keys={"count": keys})], brokers=1)
-            self.assertEqual(self.written({**played, "scale": 10}).keys(), self.written(played).keys())
+            self.assertEqual(self.written({**played, "scale": 10}), self.written(played))
 
 
 if __name__ == "__main__":

@@ -220,6 +220,11 @@ class OtherHarm(Case):
             self.assertNotRegex(" ".join(each for each in self.result["survives"] if "any-topic" in each), self.first["failure"])
         self.assertCountEqual([each[0] for each in self.SHOWN] + " ".join(each[0] for each in self.NOT_SUFFERED).split(), self.first["harm"])
 
+    def test_retries_come_with_idempotence_which_is_not_blamed_for_failed_sends(self):
+        self.write({"k.yaml": cluster(), "producer.properties": "retries=0\nenable.idempotence=false"})
+        self.review(".")
+        self.assertEqual([each["repair"] for each in self.result["findings"] if "that failed" in each["text"]], ["the default of retries, and enable.idempotence: true"])
+
     def test_a_new_note_changes_no_exit_code(self):
         self.write({"before/p.properties": "acks=all", "after/p.properties": "acks=all\n" + self.SHOWN[1][1]})
         self.assertEqual(self.change(cluster(), cluster()), (0, ["delivery.timeout.ms note"]))

@@ -214,6 +214,7 @@ class Story final : public consumer::Topics {
   consumer::Target target_;
 };
 
+// The questions differ in size, so this takes the median of the differences in each of them.
 Words wrong_assignments(const std::string& assignor, bool spreads_as_java) {
   Words wrong;
   std::map<std::string, std::pair<std::vector<int>, std::vector<int>>> samples;
@@ -222,16 +223,16 @@ Words wrong_assignments(const std::string& assignor, bool spreads_as_java) {
     if ((assignor.ends_with("range") || assignor == "roundrobin") && ours[0] != row.figure(0))
       wrong.push_back(row.line);
     for (const size_t i : {1U, 2U}) {
-      auto& [own, theirs] = samples[fmt::format("{}{}, figure {}", row.question[2],
-                                                row.number(3) > 0 ? " with racks" : "", i)];
-      own.push_back(ours[i]);
+      auto& [differences, theirs] = samples[fmt::format("{}{}, figure {}", row.question[2],
+                                                        row.number(3) > 0 ? " with racks" : "", i)];
+      differences.push_back(ours[i] - row.figure(i));
       theirs.push_back(row.figure(i));
     }
   }
   for (const auto& [name, both] : samples)
-    if (!is_within(10, median(both.first), median(both.second)))
-      wrong.push_back(
-          fmt::format("{}: {} instead of {}", name, median(both.first), median(both.second)));
+    if (const int theirs = median(both.second), ours = theirs + median(both.first);
+        !is_within(10, ours, theirs))
+      wrong.push_back(fmt::format("{}: {} instead of {}", name, ours, theirs));
   return wrong;
 }
 
