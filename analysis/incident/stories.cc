@@ -398,7 +398,9 @@ constexpr Story kStories[] = {
      {"topic min.insync.replicas=2", "writer acks=all"},
      kTwoDie,
      {{kTooFewInSync}},
-     {.usual = seconds(120)}},
+     {.usual = seconds(120),
+      .advice =
+          "restart a broker; to keep writing without two of them, a topic needs four replicas"}},
 
     {Word::kDuplicated,
      ClientRole::kReader,

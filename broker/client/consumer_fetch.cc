@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "broker/client/bootstrap.h"
 #include "broker/client/by_leader.h"
 #include "broker/client/consumer.h"
 #include "broker/history/reads.h"
@@ -171,8 +172,10 @@ Task<void> Consumer::ask(std::vector<Asked> parts) {
     answered = co_await fetch_from(all);
   std::erase(asked_, whom);
   if (whom == kAnyBroker) lookup_due_ = Instant::far_future();
-  if (!answered && whom >= 0)
+  if (!answered && whom >= 0) {
     for (const Asked& part : parts) cluster_.invalidate(part.id.topic);
+    leave_bootstrap_servers(cluster_, config_, answered.error(), asked_);
+  }
   if (!answered) {
     for (const Asked& part : parts)
       if (Assigned* const assigned = still_wanted(part); assigned && assigned->nearest == whom)

@@ -3,9 +3,11 @@
 // request.
 #include <algorithm>
 #include <cstring>
+#include <ranges>
 #include <set>
 
 #include "broker/base/assert.h"
+#include "broker/client/bootstrap.h"
 #include "broker/client/by_leader.h"
 #include "broker/client/producer.h"
 #include "broker/wire/messages/init_producer_id.h"
@@ -352,6 +354,8 @@ Task<void> Producer::send_request(int32_t broker_id, uint64_t turn,
     else
       exchange.failure = response.error();
   }
+  if (exchange.failure)
+    leave_bootstrap_servers(cluster_, config_, *exchange.failure, std::views::keys(lanes_));
   --lane.in_flight;
   for (Outgoing& each : outgoing) finish_exchange(each, exchange);
   wake_sender();

@@ -55,7 +55,7 @@ class Writes(unittest.TestCase):
     def test_cause_and_advice_have_the_names_of_its_library(self):
         result = run(world([fault("power_loss", "b1", 80)], 100), "shop.py 90", "--exit", "app=0")
         self.assertAlmostEqual(waited_ms(result), longest(result, "writes")["ms"], delta=2000)
-        self.assertRegex(result["text"], r"socket.timeout.ms \(60 s by default\).*\ntry \(not simulated\) in app, set socket.timeout.ms=5000 and enable.idem")
+        self.assertRegex(result["text"], r"socket.timeout.ms \(60 s by default\).*\ntry \(not simulated\) in app, set socket.timeout.ms=5000, but only if .*enable.idem")
         self.assertNotIn("request.timeout.ms", result["text"])
 
     def test_records_that_expire_in_the_library_make_a_lower_bound(self):

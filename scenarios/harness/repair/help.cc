@@ -29,7 +29,10 @@ Help help_of(check::Rank rank, const Toll& before, const Toll& after) {
   for (const check::HarmKind& kind : check::kHarmKinds)
     if (const uint64_t now = after.harm.*kind.count; has_grown(before.harm.*kind.count, now))
       add(count_text(kind, now), kind.rank <= rank || kind.count == &check::Harm::not_read_back);
-  if (has_grown(before.backlog, after.backlog))
+  // Records that were never processed are better off in a backlog.
+  if (has_grown(before.backlog, after.backlog) &&
+      has_grown(before.backlog + before.harm.never_processed,
+                after.backlog + after.harm.never_processed))
     add(fmt::format("the backlog at the end is {}", after.backlog), check::Rank::kStall <= rank);
   if (after.has_worse_stall && check::Rank::kStall <= rank) help.degree = Help::kNone;
   for (const auto& [key, text] : after.saturated)

@@ -104,9 +104,17 @@ std::string path_of(const Client& client) {
 }
 
 std::vector<const Topic*> topics_of(const Trouble& trouble) {
+  // A stream's own topics get the replicas and the minimum of its input.
+  const auto is_of_stream = [&](const std::string& name) {
+    return (name.ends_with("-changelog") || name.ends_with("-repartition")) &&
+           std::ranges::any_of(trouble.scenario.streams, [&](const Stream& each) {
+             return name.starts_with(each.topology.name + "-");
+           });
+  };
   std::vector<const Topic*> topics;
   for (const Topic& topic : trouble.scenario.topics)
-    if (!topic.is_mirrored && trouble.topics.contains(topic.name)) topics.push_back(&topic);
+    if (!topic.is_mirrored && trouble.topics.contains(topic.name) && !is_of_stream(topic.name))
+      topics.push_back(&topic);
   return topics;
 }
 
@@ -140,10 +148,14 @@ bool safe_topics(const Trouble& trouble, Repair& repair) {
   constexpr const char* kLeast = "min.insync.replicas";
   constexpr const char* kUnclean = "unclean.leader.election.enable";
   const Scenario& scenario = trouble.scenario;
+  const bool has_all = trouble.topics.size() == scenario.topics.size();
+  if (has_all && topic_boolean(scenario, {}, kUnclean))
+    repair.sets.push_back(fmt::format("cluster.config.{}=false", kUnclean));
   std::vector<const Topic*> weak;
   for (const Topic* const topic : topics_of(trouble)) {
     if (topic->replication == 1) continue;
-    if (topic_boolean(scenario, *topic, kUnclean)) set_config(*topic, kUnclean, "false", repair);
+    if (topic_boolean(scenario, *topic, kUnclean) && (!has_all || topic->config.contains(kUnclean)))
+      set_config(*topic, kUnclean, "false", repair);
     if (topic_integer(scenario, *topic, kLeast) >= kInSyncMin) continue;
     // Otherwise each restart would stop the writes.
     if (topic->replication == kInSyncMin &&
@@ -152,7 +164,7 @@ bool safe_topics(const Trouble& trouble, Repair& repair) {
     weak.push_back(topic);
   }
   const auto inherits = [&](const Topic* each) { return !each->config.contains(kLeast); };
-  if (trouble.topics.size() == scenario.topics.size() &&
+  if (has_all && broker_integer(scenario, "offsets.topic.replication.factor") != kInSyncMin &&
       std::ranges::count_if(weak, inherits) > 3) {
     repair.sets.push_back(fmt::format("cluster.config.{}={}", kLeast, kInSyncMin));
     std::erase_if(weak, inherits);

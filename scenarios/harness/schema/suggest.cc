@@ -10,7 +10,7 @@ namespace faultline::scenarios {
 
 namespace {
 
-constexpr size_t kListMax = 26;
+constexpr size_t kListMax = 28;
 
 struct Synonym {
   std::string_view word;

@@ -31,8 +31,8 @@ TIMEOUTS = {
     "session.timeout.ms": (GROUP, DEAD_MEMBER),
     "group.consumer.session.timeout.ms": ([billing({"group.protocol": "consumer"}, name) for name in ("bill", "clerk")], DEAD_MEMBER),
     "transaction.timeout.ms": ([billing({"isolation.level": "read_committed"}), TILL], [fault("kill", "till", 10, restart_after="never")]),
-    "group.share.record.lock.duration.ms": ([{"id": name, "type": "share-consumer", "topic": "orders", "record_time": "390ms", "config": {"group.id": "work"}}
-                                             for name in ("bill", "clerk")], [fault("pause", "bill", 5, **{"for": "34s"})]),
+    "group.share.record.lock.duration.ms": ([{"id": name, "type": "share-consumer", "topic": "orders", "record_time": time, "config": {"group.id": "work"}}
+                                             for name, time in (("bill", "3s"), ("clerk", "150ms"))], [fault("pause", "bill", 7, **{"for": "34s"})]),
 }
 PRICES = {"finished_again": "reprocessed", "refused": "records fail"}
 

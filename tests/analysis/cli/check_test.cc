@@ -151,7 +151,8 @@ TEST(Check, until_interrupted_keeps_each_bug_once_as_the_smallest_scenario) {
   ASSERT_EQ(scenarios.size(), 1u);
   EXPECT_NE(first.out.find("faultline run " + scenarios[0]), std::string::npos) << first.out;
   EXPECT_EQ(faultline({"run", scenarios[0]}).exit, Exit::kViolated);
-  EXPECT_LT(contents(scenarios[0]).size(), kSmall.size() + 300);
+  constexpr std::string_view kStamp = R"("written_by": "0.7.0",)";
+  EXPECT_LT(contents(scenarios[0]).size(), kSmall.size() + kStamp.size() + 300);
   const std::string known = contents(folder + "/campaign.json");
   const Captured again = faultline(joined(check, kMutant));
   EXPECT_EQ(again.out, first.out.substr(first.out.find("RAN  ")));

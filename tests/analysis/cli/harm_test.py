@@ -138,7 +138,7 @@ class Harm(unittest.TestCase):
         short = "until.time=60s"
         result = self.harmed("lag-grows.yaml", short, "expect.read_silence_max=30s")
         unread = sum(each.get("acked", 0) - each.get("read", 0) for each in result["account"].values())
-        self.assertIn(f"UNREAD {unread:,} records never processed: group slo", result["text"])
+        self.assertIn(f"UNREAD {unread:,} records still in a backlog at the end: group slo", result["text"])
         self.assertNotIn("unexplained", result["text"])
         self.assertEqual(1, run("lag-grows.yaml", short, "expect.read_lag_max=10s")["code"])
         self.assertIn("PROMISES passed: no harm", run("lag-grows.yaml", short, "expect.read_lag_max=10s", "clients.slo.record_time=5ms")["text"])

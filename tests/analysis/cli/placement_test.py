@@ -34,7 +34,7 @@ class Runs(Case):
         run = self.file.with_name("r.flrun")
         self.call("run", played, "--no-try", "-o", run, *words, codes=(0, 2))
         lines = subprocess.check_output([FAULTLINE, "events", run, "--kind", "client.send_invoked"], text=True)
-        partitions = set(re.findall(r"topic=(\S+) partition=(\d+)", lines))
+        partitions = set(re.findall(r'topic: "(\S+)", partition: (\d+)', lines))
         self.assertTrue(partitions, lines[:300])
         return partitions
 

@@ -44,7 +44,6 @@ LATE_POLLS = scenario(clients=[{**SHOP, "rate": "100/s", "stop": "10s"},
 # What stalls, its cause, words of the reason, and the scenario.
 WITH_ADVICE = [
     ("writes", "no-quorum", "b1 and b2, 2 of 3, were down", NO_QUORUM),
-    ("writes", "no-quorum", "2 of 3", scenario(down("b1", "b2"))),
     ("writes", "no-leader", "b2, its only replica", scenario(down("b2"), copies=(1, 1))),
     ("writes", "too-few-in-sync", "is 3: all of its replicas", scenario(down("b2", kind="stop"), copies=(3, 3))),
     ("writes", "failover", "broker.session.timeout.ms (9 s)", scenario(down("b1"))),
@@ -67,6 +66,7 @@ WITH_ADVICE = [
      scenario([], [TRANSACTIONAL], (1, 1), {**ALONE, "config": {"transaction.state.log.replication.factor": 3}})),
 ]
 WITHOUT_ADVICE = [
+    ("writes", "no-quorum", "2 of 3", scenario(down("b1", "b2"))),
     ("writes", "unreachable", "separated shop from b1", scenario(lasting("link_stall", node="b1", peer="shop"))),
     ("writes", "disk", "b1 had a fault: disk_stall", scenario(lasting("disk_stall", node="b1"), copies=(1, 1),
                                                                cluster={**ALONE, "config": {"log.flush.interval.messages": 1}})),

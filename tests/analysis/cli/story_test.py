@@ -45,7 +45,9 @@ class Templates(Case):
         for name in names:
             with self.subTest(name):
                 lines = self.call("run", self.template(name)).splitlines()
-                self.assertLessEqual(len(lines), longest.get(name, 15), "\n".join(lines))
+                story, _, price = "\n".join(lines).partition("\n  price ")
+                self.assertLessEqual(len(story.splitlines()), longest.get(name, 15), story)
+                self.assertLessEqual(len(price.splitlines()), 2, price)
                 # A command is not wrapped, so that it can be pasted.
                 self.assertEqual([each for each in lines if len(each) > 100 and not each.startswith("  try")], [])
                 self.assertRegex("\n".join(lines), r"(?s)^FAULTS .*\nLOST .*\nRESULT +passed \(exit 0\): .*\nRUN ")

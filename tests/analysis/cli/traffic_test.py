@@ -34,7 +34,7 @@ def scenario(second=None, cluster=None, clients=(SHOP,), time=30, **keys):
 
 BUSY = {"cpu": {"costs": {"network_byte_ps": 1_000_000}}}  # b1 needs two processors for SHOP
 DISKS_FILL = scenario(cluster={"disk": {"capacity": "5MB"}}, clients=[{**SHOP, "value_size": "10kB"}], time=50)
-QUICK_RETURN = scenario(cluster={"network": {"bandwidth": "2MB"}}, time=50,
+QUICK_RETURN = scenario(cluster={"brokers": 3, "network": {"bandwidth": "2MB"}}, time=50, topics={"t": {"partitions": 4, "replicas": [["b1", "b2", "b3"]] * 4}},
                         faults={"timeline": [{"at": "3s", "kind": "stop", "node": "b2", "restart_after": "20s"}]})
 MOVE = scenario(cluster={"brokers": 3, "network": {"bandwidth": "1MB"}}, time=65,
                 topics={"t": {"replicas": [["b1", "b3"]]}, "archive": {"partitions": 10, "replicas": [["b1", "b2"]] * 10}},
@@ -166,7 +166,7 @@ class Answers(Case):
         text = self.call(DISKS_FILL)
         self.assertIn("because the disks of b1 and b2 were full (capacity 5 MB)", text)
         self.assertNotRegex(text, "session|UNCHECKED")
-        self.assertIn("try --set 'cluster.disk.capacity=20MB'", text)
+        self.assertIn("try disks for a full retention: --set 'cluster.disk.capacity=160GB'", text)
 
     def test_a_blocked_producer_is_late_and_starves_no_partition(self):
         config = {"buffer.memory": 1_000_000, "max.request.size": 60_000}
@@ -262,9 +262,11 @@ class Published(Case):
         self.assertFalse(self.simulator.carries(published_bench.I3EN_2XL, 1.25 * 633.8))
 
     def test_a_latency_and_a_copy_rate(self):
+        # C3 matches only if the broker copies from two leaders; see docs/traffic.md.
+        simulators = {"L5": self.simulator, "C3": published_bench.Simulator(FAULTLINE, ["placement=legacy"])}
         for row in published_bench.ROWS:
-            if row.name in ("L5", "C3"):
-                self.assertFalse(row.is_missed(simulated := row.measure(self.simulator)), row.line(simulated))
+            if row.name in simulators:
+                self.assertFalse(row.is_missed(simulated := row.measure(simulators[row.name])), row.line(simulated))
 
 
 class Templates(Case):
@@ -275,6 +277,7 @@ class Templates(Case):
                 pastes = REPEATS_ALL or name == "broker-dies"  # in cli.story.Templates, `run` simulates the repairs of all templates
                 run = json.loads(self.call(played, "--json", *([] if pastes else ["--no-try"])))
                 self.assertNotIn("unexplained", [stall["cause"] for stall in run["stalls"]])
+                self.assertNotIn("buffer.memory", [cause["setting"] for stall in run["stalls"] for cause in stall["causes"]])
                 if pastes:
                     self.assert_advice_helps(played, run)
 

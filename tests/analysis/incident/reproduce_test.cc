@@ -185,7 +185,10 @@ TEST(Stories, each_story_can_be_set_up_without_any_file) {
     EXPECT_EQ(stage->filled(story.play).find('$'), std::string::npos) << stage->filled(story.play);
     const std::string text = scenarios::to_json(stage->scenario);
     const std::vector<check::Repair> candidates = candidates_of(story, *stage);
-    EXPECT_EQ(candidates.empty(), story.causes.empty()) << story.cause;
+    // With two of three brokers down, only a minimum of 1 would help, which no repair sets.
+    const bool is_unsafe = story.cause.ends_with("than min.insync.replicas requires.");
+    EXPECT_EQ(candidates.empty(), story.causes.empty() || is_unsafe) << story.cause;
+    EXPECT_TRUE(!is_unsafe || !story.more.advice.empty()) << story.cause;
     for (const check::Repair& repair : candidates) {
       std::vector<scenarios::Override> sets;
       std::ranges::transform(repair.sets, std::back_inserter(sets), scenarios::parse_override);

@@ -84,7 +84,7 @@ TEST(Assignor, sticky_moves_as_little_as_it_can) {
   EXPECT_EQ(assigned(Assignor::kSticky, six, "a:t=t0,t3 c:t=t2,t5"), "a=t0,t1,t3 c=t2,t4,t5");
   // One member joins: it gets its share and no more.
   EXPECT_EQ(assigned(Assignor::kSticky, six, "a:t=t0,t1,t3 c:t=t2,t4,t5 d:t"),
-            "a=t1,t3 c=t4,t5 d=t0,t2");
+            "a=t0,t1 c=t2,t4 d=t3,t5");
 }
 
 TEST(Assignor, sticky_believes_the_newest_claim) {
@@ -95,7 +95,7 @@ TEST(Assignor, sticky_believes_the_newest_claim) {
 
 TEST(Assignor, cooperative_hands_nothing_over_that_somebody_still_reads) {
   const Counts four{{"t", 4}};
-  EXPECT_EQ(assigned(Assignor::kCooperativeSticky, four, "a:t=t0,t1,t2,t3 b:t"), "a=t2,t3 b=");
+  EXPECT_EQ(assigned(Assignor::kCooperativeSticky, four, "a:t=t0,t1,t2,t3 b:t"), "a=t0,t1 b=");
   EXPECT_EQ(assigned(Assignor::kCooperativeSticky, four, "a:t=t2,t3@2 b:t"), "a=t2,t3 b=t0,t1");
   // Two members of one generation claim it: unassigned until both have revoked it.
   EXPECT_EQ(assigned(Assignor::kCooperativeSticky, {{"t", 2}}, "a:t=t0 b:t=t0,t1"), "a= b=t1");

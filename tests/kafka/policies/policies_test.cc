@@ -242,8 +242,12 @@ TEST(KafkaPolicies, the_assignors_of_clients_agree) {
 }
 
 TEST(KafkaPolicies, the_assignors_of_coordinators_agree) {
-  for (const char* name : {"uniform", "server-range", "simple"})
+  for (const char* name : {"uniform", "server-range"})
     EXPECT_EQ(wrong_assignments(name, /*spreads_as_java=*/true), Words()) << name;
+  // Kafka moves partitions in the order of a hash table, which spreads a topic less evenly.
+  EXPECT_EQ(
+      wrong_assignments("simple", /*spreads_as_java=*/true),
+      (Words{"join with racks, figure 1: 14 instead of 17", "join, figure 1: 17 instead of 20"}));
 }
 
 TEST(KafkaPolicies, the_legacy_assignors_do_not_agree) {

@@ -253,10 +253,11 @@ TEST(Simulation, every_rule_can_be_switched_off_by_a_scenario) {
   const std::vector<std::string_view> known = known_rules();
   EXPECT_EQ(described, std::set<std::string_view>(known.begin(), known.end()));
   constexpr size_t kShared = 3;  // rules that share a name: one side checks, the other relies on it
-  EXPECT_EQ(known.size() + kShared, sizeof(log::StorageRules) + sizeof(producer::ProducerRules) +
-                                        sizeof(client::ClientRules) + sizeof(server::ClusterRules) +
-                                        sizeof(transactions::TransactionRules) +
-                                        sizeof(streams::StreamRules));
+  constexpr size_t kByOtherKey = 1;  // `placement` switches ClientRules::spreads_as_java
+  EXPECT_EQ(known.size() + kShared + kByOtherKey,
+            sizeof(log::StorageRules) + sizeof(producer::ProducerRules) +
+                sizeof(client::ClientRules) + sizeof(server::ClusterRules) +
+                sizeof(transactions::TransactionRules) + sizeof(streams::StreamRules));
 }
 
 // Kafka accepts any first sequence number from an unknown producer.
