@@ -41,7 +41,9 @@ int64_t signal_thread(Caller& caller) {
 }
 
 Task<int64_t> pause_thread(Caller& caller) {
-  while (co_await caller.system.wait(&caller.thread, Instant::far_future())) {
+  // g++ 12 miscompiles a coroutine without locals that awaits in a condition.
+  const Instant never = Instant::far_future();
+  while (co_await caller.system.wait(&caller.thread, never)) {
   }
   co_return -EINTR;
 }
@@ -50,7 +52,8 @@ Task<int64_t> pause_thread(Caller& caller) {
 // under the given mask.
 Task<int64_t> suspend_thread(Caller& caller) {
   caller.thread.suspended_with = caller.memory().get<uint64_t>(caller.arg(0));
-  while (co_await caller.system.wait(&caller.thread, Instant::far_future())) {
+  const Instant never = Instant::far_future();  // a local, as in pause_thread()
+  while (co_await caller.system.wait(&caller.thread, never)) {
   }
   caller.thread.suspended_with.reset();
   co_return kKernelDoesIt;

@@ -34,7 +34,8 @@ class Quotas : public BrokerTest {
     request.components.push_back({"client-id", 2, std::nullopt});
     request.strict = strict;
     std::string text;
-    for (const auto& entry : *client_->call(1, request).entries) {
+    const auto response = client_->call(1, request);
+    for (const auto& entry : *response.entries) {
       for (const auto& part : entry.entity)
         text += part.entity_type + "=" + part.entity_name.value_or("<default>") + " ";
       for (const auto& quota : entry.values)

@@ -24,8 +24,8 @@ class Topics : public BrokerTest {
     request.resources.push_back({type, name, std::nullopt});
     request.include_synonyms = with_synonyms;
     std::map<std::string, wire::DescribeConfigsResponse::Result::Config> found;
-    for (auto& config : client_->call(4, request).results.at(0).configs)
-      found[config.name] = config;
+    const auto response = client_->call(4, request);
+    for (const auto& config : response.results.at(0).configs) found[config.name] = config;
     return found;
   }
 };

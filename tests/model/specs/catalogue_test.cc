@@ -27,8 +27,8 @@ TEST(CatalogueTest, every_action_is_taken_in_some_variant) {
       {"transactions", {"N=1,V=2", "N=1,V=0"}}};
   for (const ModelEntry& entry : all_models()) {
     std::set<std::string> never;
-    for (const ActionInfo& action : made(entry, entry.variants[0].name, {})->info().actions)
-      never.insert(action.name);
+    const auto first = made(entry, entry.variants[0].name, {});
+    for (const ActionInfo& action : first->info().actions) never.insert(action.name);
     std::vector<std::unique_ptr<Space>> spaces;
     for (const VariantInfo& variant : entry.variants)
       if (!bounds.contains(entry.name)) spaces.push_back(made(entry, variant.name, {}));
