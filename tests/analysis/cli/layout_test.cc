@@ -196,7 +196,8 @@ TEST(Layout, the_same_layout_as_a_reassignment_is_worth_as_much) {
                               i == 0 ? "" : ",", i, fmt::join(lists[i], ","));
   const std::string same =
       scratch.write("same.json", "{\"version\":1,\"partitions\":[" + partitions + "]}");
-  for (const auto& [name, row] : json_of({"layout", "compare", now, same})["rows"].items())
+  auto of_equals = json_of({"layout", "compare", now, same});
+  for (const auto& [name, row] : of_equals["rows"].items())
     EXPECT_EQ(row["values"][0], row["values"][1]) << name;
 }
 

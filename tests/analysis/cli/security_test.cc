@@ -72,7 +72,8 @@ double latency_max_s(const std::string& protocol) {
       {"run", story_file("reconnect-storm"), "--json", "--set", "security.protocol=" + protocol});
   EXPECT_EQ(run.exit, Exit::kHeld) << run.out << run.err;
   double max_ms = 0;
-  for (const auto& client : nlohmann::json::parse(run.out)["account"])
+  const auto result = nlohmann::json::parse(run.out);
+  for (const auto& client : result["account"])
     max_ms = std::max(max_ms, client["latency_ms"]["max"].get<double>());
   return max_ms / 1000;
 }
