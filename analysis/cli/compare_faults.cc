@@ -78,7 +78,7 @@ class Exposure {
 bool is_predictable(const scenarios::Scenario& scenario) {
   const scenarios::RandomFaults& random = scenario.faults.random;
   return scenario.sites.empty() && !scenario.faults.has_episodes() && !random.clusters &&
-         !random.workloads;
+         !random.workloads && !random.extremes;
 }
 
 // Counts the runs of a candidate by what happened to their faults.

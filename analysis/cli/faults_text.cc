@@ -77,9 +77,10 @@ std::vector<Injected> injected_in(const scenarios::Scenario& scenario,
 // Returns the words that follow the target.
 std::string verb_of(const Injected& each) {
   const sim::FaultTraits& traits = sim::traits(each.fault->kind);
-  const char* const towards = (traits.parameters & sim::kTakesGroups) != 0 ? " from " : " to ";
+  const bool has_groups = (traits.parameters & sim::kTakesGroups) != 0;
+  const char* const towards = has_groups ? " from " : " to ";
   return fmt::format(fmt::runtime(traits.words), each.peers.empty() ? "" : towards + each.peers) +
-         (each.fault->one_way ? " in one direction" : "");
+         (has_groups && each.fault->one_way ? " in one direction" : "");
 }
 
 std::string remark_of(const Injected& each) {

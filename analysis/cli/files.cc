@@ -56,7 +56,8 @@ std::expected<scenarios::ParseOutcome, Exit> parse_source(const Source& source,
   overrides->insert(overrides->end(), more.begin(), more.end());
   // A plan holds what these keys have drawn, and replaces them wherever they are set.
   constexpr std::string_view kDrawing[] = {"faults.episodes", "faults.random.clusters",
-                                           "faults.random.workloads", "faults.random.releases"};
+                                           "faults.random.workloads", "faults.random.releases",
+                                           "faults.random.extremes"};
   if (plan != nullptr)
     std::erase_if(*overrides,
                   [&](const auto& each) { return std::ranges::count(kDrawing, each.path) > 0; });

@@ -4,12 +4,14 @@
 
 #include "broker/wire/messages/create_partitions.h"
 #include "broker/wire/messages/create_topics.h"
+#include "broker/wire/messages/delete_groups.h"
 #include "broker/wire/messages/delete_records.h"
 #include "broker/wire/messages/delete_topics.h"
 #include "broker/wire/messages/find_coordinator.h"
 #include "broker/wire/messages/incremental_alter_configs.h"
 #include "broker/wire/messages/metadata.h"
 #include "broker/wire/messages/offset_commit.h"
+#include "broker/wire/messages/offset_delete.h"
 
 namespace faultline::client {
 namespace {
@@ -180,6 +182,35 @@ Task<Result<KafkaError>> Admin::alter_offsets(std::string group, GroupPositions 
     for (const auto& partition : topic.partitions)
       if (partition.error_code != KafkaError::kNone) co_return partition.error_code;
   co_return KafkaError::kNone;
+}
+
+Task<Result<KafkaError>> Admin::delete_group(std::string group,
+                                             std::vector<TopicPartition> partitions) {
+  CO_TRY_ASSIGN(Connection* const connection, co_await coordinator_of(group));
+  const int version = connection->version_of(partitions.empty() ? wire::ApiKey::kDeleteGroups
+                                                                : wire::ApiKey::kOffsetDelete);
+  if (version < 0) co_return fail(ErrorCode::kUnsupported, "deleting groups or offsets");
+  if (partitions.empty()) {
+    wire::DeleteGroupsRequest request;
+    request.groups_names = {group};
+    CO_TRY_ASSIGN(const wire::DeleteGroupsResponse response,
+                  co_await connection->call(request, version));
+    co_return response.results.empty() ? KafkaError::kUnknownServerError
+                                       : response.results.front().error_code;
+  }
+  wire::OffsetDeleteRequest request;
+  request.group_id = group;
+  for (const TopicPartition& id : partitions) {
+    if (request.topics.empty() || request.topics.back().name != id.topic)
+      request.topics.emplace_back().name = id.topic;
+    request.topics.back().partitions.push_back({id.partition});
+  }
+  CO_TRY_ASSIGN(const wire::OffsetDeleteResponse response,
+                co_await connection->call(request, version));
+  for (const auto& topic : response.topics)
+    for (const auto& partition : topic.partitions)
+      if (partition.error_code != KafkaError::kNone) co_return partition.error_code;
+  co_return response.error_code;
 }
 
 Task<Result<std::map<std::string, int32_t>>> Admin::topics() {

@@ -39,7 +39,7 @@ class Admin {
   // Fail with a network error or kTimedOut. An error that concerns one topic is in its result.
   Task<Result<std::vector<TopicResult>>> create_topics(std::vector<NewTopic> topics);
   Task<Result<std::vector<TopicResult>>> delete_topics(std::vector<std::string> names);
-  // The next four functions return the first error of any topic or partition; kNone means success.
+  // The next five functions return the first error of any topic or partition; kNone means success.
   // Grows the topic to a total of `count` partitions.
   Task<Result<wire::KafkaError>> create_partitions(std::string topic, int32_t count);
   // Sets these configs and leaves the topic's other configs unchanged (KIP-339).
@@ -50,6 +50,10 @@ class Admin {
                                                 Offset offset);
   // Sets the committed offsets of a group. Rejected while the group has active members.
   Task<Result<wire::KafkaError>> alter_offsets(std::string group, GroupPositions positions);
+  // Deletes the group, which must have no members. If partitions are given, deletes only their
+  // offsets, which requires that no member has subscribed to them.
+  Task<Result<wire::KafkaError>> delete_group(std::string group,
+                                              std::vector<TopicPartition> partitions);
 
   // Returns the number of partitions of each topic, without internal topics.
   Task<Result<std::map<std::string, int32_t>>> topics();

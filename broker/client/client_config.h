@@ -55,6 +55,9 @@ struct ProducerConfig {
   std::string transactional_id;                // transactional.id; empty: no transactions
   Duration transaction_timeout = seconds(60);  // transaction.timeout.ms
   ClientRules safety;                          // not a property: all rules are on
+  // Only for simulations. If not 0, a producer without transactions begins like one that has run
+  // for long: in its last epoch but one, and with room for this many sequence numbers.
+  int32_t counter_room = 0;
 
   // True if the settings keep the records that one producer sends to a partition in order. With
   // acks=0, an old connection may deliver a record after a newer connection has delivered later

@@ -123,6 +123,7 @@ void Consumer::add_to_fetches(const std::vector<TopicPartition>& ids,
     part.id = id;
     parts.push_back(std::move(part));
   }
+  std::ranges::sort(parts, {}, &Asked::id);  // keep() searches them
 }
 
 // Returns what to ask about the partition. Leaves `id` empty, because most questions are not sent.

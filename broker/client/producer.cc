@@ -48,6 +48,9 @@ Producer::Producer(Env& env, ProducerConfig config, uint64_t number, SendListene
       rules_{.is_idempotent = config_.enable_idempotence,
              .max_in_flight = config_.max_in_flight,
              .retries = config_.retries,
+             .first_sequence = config_.counter_room > 0 && config_.transactional_id.empty()
+                                   ? INT32_MAX - (config_.counter_room - 1)
+                                   : 0,
              .safety = config_.safety},
       number_(number),
       listener_(listener),

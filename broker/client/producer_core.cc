@@ -65,7 +65,7 @@ std::optional<CoreBatch> PartitionCore::take_next(const ProducerRules& rules, In
     if (identity_ != newest) {
       identity_ = newest;
       is_known_ = false;
-      next_sequence_ = 0;
+      next_sequence_ = last_ordinal_ == 0 ? rules.first_sequence : 0;
     }
     batch.base_sequence = next_sequence_;
     batch.ordinal = ++last_ordinal_;

@@ -56,6 +56,7 @@ struct ProducerRules {
   bool is_idempotent = true;
   int32_t max_in_flight = 5;
   int32_t retries = INT32_MAX;
+  int32_t first_sequence = 0;  // of the first batch; each later epoch begins with 0
   ClientRules safety;
 };
 

@@ -80,8 +80,11 @@ bool Producer::find_sendable() {
   const Instant begin = env_.clock.now();
   std::erase_if(
       busy_, [](const auto& entry) { return !(entry.second->is_busy = entry.second->has_work()); });
-  for (auto& [id, partition] : busy_)
+  for (auto& [id, partition] : busy_) {
+    if (partition->open && partition->open->created + config_.delivery_timeout <= begin)
+      close_batch(*partition);
     if (partition->core.has_expired(begin)) expire(*partition);
+  }
   close_ripe_batches(begin);
   raise_epochs();
   const Instant now = env_.clock.now();  // compressing takes time
@@ -101,8 +104,11 @@ Task<Result<void>> Producer::send_ready() {
     const bool lacks_id = config_.enable_idempotence && identity_.id < 0;
     if (lacks_id && is_transactional()) continue;  // see set_identity()
     if (lacks_id) CO_TRY(co_await obtain_producer_id());
-    const PartitionLeader* const known =
+    const PartitionLeader* known =
         cluster_.known_leader(partition.id.topic, partition.id.partition);
+    if (known == nullptr && config_.acks == 0 && lookups_[partition.id.topic].is_under_way &&
+        now >= lookups_[partition.id.topic].not_before)
+      known = cluster_.last_known_leader(partition.id.topic, partition.id.partition);
     if (known != nullptr)
       ready.push_back({known->broker_id, &partition});
     else
@@ -153,13 +159,20 @@ void Producer::take_along(std::vector<Ready>& ready) {
 bool Producer::waits_for_leader(const Partition& partition, Instant now) const {
   const auto lookup = lookups_.find(partition.id.topic);
   if (lookup == lookups_.end()) return false;
-  const bool may_ask = !lookup->second.is_under_way && now >= lookup->second.not_before;
+  const bool has_waited = now >= lookup->second.not_before;
+  if (config_.acks == 0 && lookup->second.is_under_way && has_waited)
+    return cluster_.last_known_leader(partition.id.topic, partition.id.partition) == nullptr;
+  const bool may_ask = !lookup->second.is_under_way && has_waited;
   return !may_ask && cluster_.known_leader(partition.id.topic, partition.id.partition) == nullptr;
 }
 
 void Producer::look_for_leaders(const std::string& topic) {
   Lookup& lookup = lookups_[topic];
   if (std::exchange(lookup.is_under_way, true)) return;
+  // With acks=0, no late response shows that a broker is stuck, so the lookup may be sent to it.
+  // After a while, the producer goes on with the leaders that it knew, as Java's does at once.
+  if (config_.acks == 0)
+    lookup.not_before = env_.clock.now() + config_.connection.retry_backoff_max;
   cluster_.invalidate(topic);
   scope_.spawn(ask_for_leaders(topic));
 }
@@ -169,6 +182,7 @@ Task<void> Producer::ask_for_leaders(std::string topic) {
   if (!leaders && leaders.error().code == ErrorCode::kCancelled) co_return;
   Lookup& lookup = lookups_[topic];
   lookup.is_under_way = false;
+  lookup.not_before = {};
   const bool has_all = std::none_of(
       busy_.lower_bound({topic, 0}), busy_.upper_bound({topic, INT32_MAX}), [&](const auto& entry) {
         return entry.second->core.has_waiting() &&
@@ -278,6 +292,7 @@ Task<Result<void>> Producer::obtain_producer_id() {
   if (response->error_code != KafkaError::kNone)
     co_return fail(ErrorCode::kIo, std::string(wire::to_string(response->error_code)));
   identity_ = {response->producer_id, response->producer_epoch};
+  if (config_.counter_room > 0) identity_.epoch = INT16_MAX - 1;
   co_return Result<void>{};
 }
 
@@ -475,7 +490,9 @@ Instant Producer::next_look() const {
   Instant next = Instant::far_future();
   for (const auto& [key, busy] : busy_) {
     const Partition& partition = *busy;
-    if (partition.open && can_close(partition)) next = std::min(next, ripe_at(*partition.open));
+    if (const auto& open = partition.open)
+      next = std::min(
+          next, can_close(partition) ? ripe_at(*open) : open->created + config_.delivery_timeout);
     next = std::min(next, partition.core.next_time(now));
     if (!partition.core.has_waiting()) continue;
     const auto lookup = lookups_.find(partition.id.topic);

@@ -153,6 +153,19 @@ struct GroupRefused {
   }
 };
 
+// An administrator is about to ask for what GroupForgotten confirms. It may take effect even if no
+// confirmation follows.
+struct GroupDeleting {
+  static constexpr MessageSpec kSpec = event_spec("group.deleting");
+  static constexpr EventType kType = event_type<GroupDeleting>(0x12cb, kSpec);
+  std::string group;
+  std::vector<GroupPartition> partitions;  // empty: the whole group
+  void wire(auto& a) {
+    a.field("group", group);
+    a.field("partitions", partitions);
+  }
+};
+
 // An administrator has deleted the group, or only its offsets for these partitions.
 struct GroupForgotten {
   static constexpr MessageSpec kSpec = event_spec("group.forgotten");

@@ -50,6 +50,20 @@ struct LogRebuilt {
   }
 };
 
+// A running log has forgotten these producers, because of producer.id.expiration.ms.
+struct ProducersExpired {
+  static constexpr MessageSpec kSpec = event_spec("log.producers_expired");
+  static constexpr EventType kType = event_type<ProducersExpired>(0x100e, kSpec);
+  std::string topic;
+  int32_t partition = 0;
+  std::vector<ProducerId> producers;
+  void wire(auto& a) {
+    a.field("topic", topic);
+    a.field("partition", partition);
+    a.field("producers", producers);
+  }
+};
+
 // The broker returns these offsets to a read_committed consumer, with the list of the transactions
 // among them that were aborted. Emitted only if the probe wants details.
 struct AbortedListed {

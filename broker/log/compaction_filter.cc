@@ -76,7 +76,7 @@ bool NewestOffsets::put(Bytes key, Offset offset) {
   entry.offset = offset;
   Entry& place = entries_[place_of(entry)];
   if (place.offset < 0) {
-    if (used_ == keys_max_) return false;
+    if (used_ >= keys_max_ && end_ > 0) return false;  // the first batch always fits
     ++used_;
   }
   place = entry;

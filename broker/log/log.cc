@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "broker/base/assert.h"
+#include "broker/history/states.h"
 #include "broker/log/directory_files.h"
 #include "broker/log/file_names.h"
 #include "broker/log/log_recovery.h"
@@ -156,7 +157,11 @@ void Log::set_high_watermark(Offset offset) {
 
 void Log::expire_producers() {
   const int64_t now_ms = env_.clock.wall_now().to_ms();
+  std::vector<ProducerId> expired;
+  for (const auto& [id, entry] : producers_.entries) expired.push_back(id);
   producer::expire(producers_, now_ms, options_.config.producer_id_expiration_ms);
+  std::erase_if(expired, [this](ProducerId id) { return producers_.entries.contains(id); });
+  if (!expired.empty()) tracer_->tell<history::ProducersExpired>(std::move(expired));
   verifications_.expire(now_ms, options_.config.producer_id_expiration_ms);
 }
 

@@ -562,10 +562,6 @@ Task<Result<void>> LogManager::flush_due() {
   co_return Result<void>{};
 }
 
-void LogManager::expire_producers() {
-  for (const auto& [partition, log] : logs_) log->expire_producers();
-}
-
 Task<Result<void>> LogManager::audit() {
   for (Log* log : logs()) {
     const Result<void> audited = co_await log->audit();

@@ -96,7 +96,6 @@ class LogManager final : public LogCuts {
   Task<Result<std::vector<Error>>> compact(size_t keys_max);
   Task<Result<void>> flush_due();  // flushes the logs that are due by flush.ms
   Task<Result<void>> remove_retired() { return retired_.remove_due(); }  // see retired_files.h
-  void expire_producers();
   // Calls Log::audit() for every log.
   Task<Result<void>> audit();
 

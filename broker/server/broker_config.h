@@ -124,9 +124,10 @@ struct BrokerConfig {
   log::LogRules rules;
   ClusterRules cluster_rules;
   transactions::TransactionRules transaction_rules;
-  // Only simulations change these two.
+  // Only simulations change these three.
   metadata::RingTopics ring_topics{};
   coordinator::PlaceOfKey place_of_key = &coordinator::partition_of_key;
+  ProducerEpoch first_transactional_epoch = 0;
 
   bool is_broker() const { return !listeners.empty(); }
   bool is_alone() const { return voters.empty() && quorum_bootstrap.empty(); }

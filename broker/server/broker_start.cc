@@ -133,6 +133,7 @@ void Broker::make_parts() {
   const auto on_error = [this](const Error& error) { health_.report(error); };
   facts_ = std::make_unique<ClusterFacts>(metadata, settings_);
   settings_.groups.place_of = settings_.transactions.place_of = config_.place_of_key;
+  settings_.transactions.first_epoch = config_.first_transactional_epoch;
   groups_ = std::make_unique<groups::GroupCoordinator>(
       env_, settings_.groups, config_.cluster_rules.groups, *facts_, on_error);
   rpc::ConnectionOptions to_brokers;

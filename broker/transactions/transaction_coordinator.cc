@@ -190,6 +190,7 @@ Task<Reply> TransactionCoordinator::ask(std::string id, Request request) {
 Task<Reply> TransactionCoordinator::init_producer(std::string id, InitProducer init) {
   const bool is_timeout_legal = init.timeout_ms > 0 && init.timeout_ms <= config_.timeout_ms_max;
   if (!is_timeout_legal) co_return Reply{0, Error::kInvalidTransactionTimeout, {}};
+  init.first_epoch = config_.first_epoch;
   Reply reply = co_await ask(std::move(id), std::move(init));
   co_return reply;
 }
@@ -255,12 +256,15 @@ void TransactionCoordinator::end_write(Shard& shard, const std::string& id, bool
 
 Task<void> TransactionCoordinator::run_checks(Shard* shard) {
   Instant expiry = env_.clock.now() + config_.expiration_check_interval;
+  Instant timeouts = env_.clock.now() + config_.timeout_check_interval;
   while (true) {
-    const Result<void> slept = co_await env_.sleep(config_.timeout_check_interval);
+    const Result<void> slept = co_await env_.timers.sleep_until(std::min(expiry, timeouts));
     if (!slept) co_return;
-    const bool is_expiry_due = env_.clock.now() >= expiry;
-    if (is_expiry_due) expiry = env_.clock.now() + config_.expiration_check_interval;
+    const Instant now = env_.clock.now();
+    const bool is_expiry_due = now >= expiry;
+    if (is_expiry_due) expiry = now + config_.expiration_check_interval;
     check_ages(*shard, is_expiry_due);
+    if (now >= timeouts) timeouts = env_.clock.now() + config_.timeout_check_interval;
   }
 }
 

@@ -30,6 +30,7 @@ struct CoordinatorConfig {
   Duration expiration = seconds(7 * 24 * 60 * 60);         // transactional.id.expiration.ms
   Duration expiration_check_interval = seconds(3'600);     // transaction.remove.expired.…
   coordinator::PlaceOfKey place_of = &coordinator::partition_of_key;
+  ProducerEpoch first_epoch = 0;  // of a new transactional.id
 };
 
 struct TransactionListing {

@@ -246,8 +246,8 @@ run_fuzz() {
 }
 
 run_mutants() {
-  install
-  if [[ ${1:-} == --everywhere || ${1:-} == --patches || ${1:-} == --unpatched || ${1:-} == --fixes ]]; then
+  if [[ ${1:-} == --coverage ]]; then install "${sanitizer_packages[@]}" llvm-19; else install; fi
+  if [[ ${1:-} =~ ^--(everywhere|patches|unpatched|fixes|coverage)$ ]]; then
     compile dev --target faultline
     exec "tests/mutants/${1#--}.py" "${@:2}"
   fi

@@ -89,6 +89,10 @@ class SkippingChecker final : public PropertyChecker {
     if (!passed.empty()) next = std::max(next, passed.mapped());
     if (continues) end = std::max(end, next);
   }
+  void on(const Moment&, const history::LogCompacted& event) {
+    for (const history::Batch& batch : event.left)
+      compacted_ends_[partition_of(event)].insert(batch.last_offset + 1);
+  }
   void on(const Moment& moment, const history::RecordsDropped& event) {
     const auto group = group_of_.find(reader_of(moment));
     if (group == group_of_.end()) return;
@@ -114,6 +118,13 @@ class SkippingChecker final : public PropertyChecker {
     const auto [end, is_first] = read_end_.try_emplace(place, offset);
     count_check();
     if (is_first || offset <= end->second) return;
+    // A batch keeps its last offset when compaction removes its last records.
+    const std::set<Offset>& batch_ends = compacted_ends_[place.second];
+    if (const auto next = batch_ends.upper_bound(end->second);
+        next != batch_ends.end() && *next == offset) {
+      end->second = offset;
+      return;
+    }
     const auto resets = resets_.find(place);
     if (resets != resets_.end() && excuses("position-chosen", resets->second.contains(offset))) {
       end->second = offset;
@@ -150,6 +161,7 @@ class SkippingChecker final : public PropertyChecker {
   IndexedMap<Place, Offset> highest_commits_;
   std::set<TopicPartition> lost_;  // partitions that have lost committed records
   std::map<Place, std::set<Offset>> resets_;
+  std::map<TopicPartition, std::set<Offset>> compacted_ends_;  // of batches
   IndexedMap<std::pair<Reader, TopicPartition>, Offset> next_;
   std::map<std::pair<Reader, TopicPartition>, Offset> passed_end_;  // markers and aborted records
 };

@@ -99,7 +99,15 @@ class OwnershipChecker final : public PropertyChecker {
   void on(const Moment& moment, const history::NodeStopped&) { forget(moment.header.node); }
   void on(const Moment&, const RecordsLost& lost) {
     const TopicPartition& partition = lost.partition;
-    if (partition.topic == kOffsetsTopic) forget_generations();
+    if (partition.topic != kOffsetsTopic) return;
+    for (auto& [group, members] : groups_) forget_generations(members);
+  }
+  // An empty group may be deleted, and the next one of its name restarts the generations.
+  void on(const Moment&, const history::OffsetExpired& event) {
+    if (event.topic.empty()) forget_generations(groups_[event.group]);
+  }
+  void on(const Moment&, const history::GroupForgotten& event) {
+    if (event.partitions.empty()) forget_generations(groups_[event.group]);
   }
   void on(const Moment&, const history::RunEnded&) {
     for (Overlap& overlap : overlaps_) excuse(std::move(overlap.finding));
@@ -185,12 +193,11 @@ class OwnershipChecker final : public PropertyChecker {
       std::erase_if(members, [&](const auto& entry) { return entry.first.first == node; });
   }
   // Forgets the generations: a coordinator that lost its records restarts them.
-  void forget_generations() {
-    for (auto& [group, members] : groups_)
-      for (auto& [reader, member] : members) {
-        member.generation = -1;
-        member.is_forgotten = true;
-      }
+  static void forget_generations(std::map<Reader, Member>& members) {
+    for (auto& [reader, member] : members) {
+      member.generation = -1;
+      member.is_forgotten = true;
+    }
   }
 
   std::map<std::string, std::map<Reader, Member>> groups_;

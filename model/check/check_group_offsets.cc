@@ -65,6 +65,7 @@ class CommitsChecker final : public PropertyChecker {
       values_[place].push_back({.commit = moment.header.id,
                                 .offset = each.offset,
                                 .sent = moment.place,
+                                .sent_ns = moment.header.time_ns,
                                 .is_members = event.generation >= 0});
     }
   }
@@ -99,7 +100,6 @@ class CommitsChecker final : public PropertyChecker {
         continue;
       }
       value->answered = moment.place;
-      value->kept_ns = moment.header.time_ns;
       const uint64_t sent = value->sent;
       // A request in progress may still find the offset before.
       if (!is_asked)
@@ -127,7 +127,7 @@ class CommitsChecker final : public PropertyChecker {
     constexpr int64_t kMillisecond = 1'000'000;
     const int64_t least_ms =
         bounds().offsets_retention_ms.value_or(event.retention_ms) - kClocksDifferMs;
-    const int64_t age_ms = (moment.header.time_ns - values.back().kept_ns) / kMillisecond;
+    const int64_t age_ms = (moment.header.time_ns - values.back().sent_ns) / kMillisecond;
     if (values.back().answered == 0 || !values.back().is_members || age_ms >= least_ms ||
         excuses("wrong-clock",
                 age_ms + excused().amount(Excuse::kBrokerClocks) / kMillisecond >= least_ms))
@@ -136,15 +136,16 @@ class CommitsChecker final : public PropertyChecker {
         finding_in_group(moment, place, "committed-offset-retained",
                          fmt::format("offset {} was deleted after {} ms", event.offset, age_ms)));
   }
-  // Counts as a commit of "no offset". A new group of that name restarts its generations.
+  // A deletion counts as a commit of "no offset".
+  void on(const Moment& moment, const history::GroupDeleting& event) {
+    deleting_[event.group] = moment.place;
+    forget(event.group, event.partitions, {.offset = -1, .sent = moment.place});
+  }
   void on(const Moment& moment, const history::GroupForgotten& event) {
-    for (auto& [place, values] : values_)
-      if (place.first == event.group && is_among(event.partitions, place.second))
-        values.push_back({.offset = -1, .sent = moment.place, .answered = moment.place});
-    if (!event.partitions.empty()) return;
-    newest_generation_.erase(event.group);
-    in_epochs_.erase(event.group);
-    std::erase_if(owners_, [&](const auto& entry) { return entry.first.first == event.group; });
+    const auto asked = deleting_.extract(event.group);
+    forget(event.group, event.partitions,
+           {.offset = -1, .sent = asked ? asked.mapped() : moment.place, .answered = moment.place});
+    if (event.partitions.empty() && !asked) in_epochs_.erase(event.group);
   }
   void on(const Moment& moment, const history::CommittedAsked& event) {
     asked_[moment.header.id] = {moment.place, event.group};
@@ -203,9 +204,24 @@ class CommitsChecker final : public PropertyChecker {
     Offset offset = -1;
     uint64_t sent = 0;
     uint64_t answered = 0;  // 0: it may be stored, now or later
-    int64_t kept_ns = 0;
+    int64_t sent_ns = 0;
     bool is_members = false;  // the group was not empty then
   };
+
+  // A new group of the same name restarts its generations.
+  void forget(const std::string& group, const std::vector<history::GroupPartition>& partitions,
+              const Value& none) {
+    for (auto& [place, values] : values_) {
+      if (place.first != group || !is_among(partitions, place.second)) continue;
+      if (!values.empty() && values.back().offset < 0 && values.back().answered == 0 &&
+          values.back().commit == 0)
+        values.pop_back();  // the previous attempt
+      values.push_back(none);
+    }
+    if (!partitions.empty()) return;
+    newest_generation_.erase(group);
+    std::erase_if(owners_, [&](const auto& entry) { return entry.first.first == group; });
+  }
 
   // In a group that counts in epochs, a member may be behind others, but not behind the current
   // owner of its partitions.
@@ -272,7 +288,8 @@ class CommitsChecker final : public PropertyChecker {
   }
 
   std::map<std::string, int32_t> newest_generation_;
-  std::set<std::string> in_epochs_;  // groups that count in epochs
+  std::map<std::string, uint64_t> deleting_;  // by group: the place of the latest request
+  std::set<std::string> in_epochs_;           // groups that count in epochs
   std::map<Place, Owner> owners_;
   std::map<std::pair<std::string, std::string>, Member> members_;  // (group, member)
   std::map<std::string, std::vector<Stranger>> strangers_;         // by group

@@ -13,12 +13,17 @@
 namespace faultline::check {
 namespace {
 
+constexpr int64_t kTailNs = 5'000'000'000;  // the administrator goes on after the settle time
+
 class OperationsChecker final : public PropertyChecker {
  public:
   OperationsChecker() : PropertyChecker("L1") {}
   bool is_concerned() const override { return !asked_.empty(); }
 
   void on(const Moment& moment, const history::OperationAsked& event) {
+    // An administrator begins an operation when the previous one is complete.
+    std::erase_if(asked_,
+                  [&](const auto& each) { return each.second.header.node == moment.header.node; });
     asked_[text_of(event)] = moment;
   }
   void on(const Moment&, const history::OperationRejected& event) { asked_.erase(event.operation); }
@@ -38,7 +43,8 @@ class OperationsChecker final : public PropertyChecker {
              .rule = RuleId("operations-end"),
              .observed = "the administrator tried until the end of the run, and got no final error",
              .events = {asked->second.header.id, moment.header.id}},
-            bound_, early_ns_);
+            bound_,
+            early_ns_ + std::max<int64_t>(0, asked->second.header.time_ns - tail_ns_ - kTailNs));
   }
 
   void on(const Moment&, const RecordsLost& lost) {

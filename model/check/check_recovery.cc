@@ -121,8 +121,16 @@ class RecoveryChecker final : public PropertyChecker {
              fmt::format("an audit read other batches, from offset {} to {}", event.start_offset,
                          event.end_offset));
   }
+  void on(const Moment&, const InLog<history::LogFlushed>& flushed) {
+    recovered_[&flushed.log].end = kNoOffset;
+  }
 
  private:
+  struct Recovered {
+    Offset end = kNoOffset;  // at the last recovery, unless the log has flushed since
+  };
+  std::map<const PartitionHistory*, Recovered> recovered_;
+
   struct Tail {
     Offset committed = 0;
     // Where the log of a new leader ended, if this replica has appended nothing since.
@@ -191,7 +199,9 @@ class RecoveryChecker final : public PropertyChecker {
   void check_flushed(const Moment& moment, const PartitionHistory& log,
                      const history::LogRecovered& event) {
     const LossCauses& world = log.causes();
-    const Offset durable_end = std::min(world.flushed_end, world.damaged_from);
+    // A log on a new disk may end before the start that its history remembers.
+    const Offset recovered_end = std::exchange(recovered_[&log].end, event.end_offset);
+    const Offset durable_end = std::min({world.flushed_end, world.damaged_from, recovered_end});
     const Offset kept_end = log.kept_end(event);
     if (kept_end >= durable_end ||
         excuses("damaged-disk", world.damaged_from <= log.start_offset()))

@@ -6,6 +6,7 @@
 #include "model/check/group_checks.h"
 #include "model/check/internal_losses.h"
 #include "model/check/leader_reads.h"
+#include "model/check/limit_checks.h"
 #include "model/check/replica_checks.h"
 #include "model/check/service_checks.h"
 #include "model/check/share_checks.h"
@@ -94,6 +95,13 @@ std::unique_ptr<Checker> make_with_transactions(EventBus& bus, const Sources& so
   return kMake(bus, sources.transactions);
 }
 
+// Returns null if the settings of the run are not known.
+template <std::unique_ptr<Checker> (*kMake)(EventBus& bus, LimitSources sources)>
+std::unique_ptr<Checker> make_limit_checks(EventBus& bus, const Sources& sources) {
+  if (!sources.options.settings) return nullptr;
+  return kMake(bus, {*sources.options.settings, sources.reach, sources.transactions});
+}
+
 std::unique_ptr<Checker> make_internal_losses(EventBus& bus, const Sources&) {
   return subscribed<InternalLosses>(bus, bus);
 }
@@ -139,6 +147,9 @@ constexpr Row kRows[] = {
     {"I9", kCluster, make<make_ballots_checker>},
     {"Gp2", kAlways, make<make_group_changes_checker>},
     {"S4", kCluster, make<make_deletions_checker>},
+    {"Tm1", kAlways, make_limit_checks<make_log_limits_checker>},
+    {"Tm1", kAlways, make_limit_checks<make_coordinator_limits_checker>},
+    {"Tm1", kAlways, make_limit_checks<make_session_limits_checker>},
     {"B1 A1 A2 Ep1 Ep2 Ep3 Ep4 St1 St2 St3", 0,
      nullptr},  // in scenarios/harness/judge, which knows plan, programs and streams
 };
@@ -169,6 +180,7 @@ void CheckSuite::make_checkers() {
   for (const Row& row : kRows) {
     if ((row.scopes & bit(options_.scope)) == 0) continue;
     checkers_.push_back(row.make(bus_, {options_, transactions_, reach_, replicas_}));
+    if (checkers_.back() == nullptr) checkers_.pop_back();
     if (row.make == make_election_checks)
       elections_ = static_cast<ElectionChecks*>(checkers_.back().get());
     if (row.make == make_replica_checks)

@@ -91,6 +91,16 @@ void MarkerChecks::on(const Moment& moment, const Logged& event) {
   const std::string_view wanted =
       event.state == Logged::kCommitted ? "PrepareCommit" : "PrepareAbort";
   if (decision != decisions_.end() && decision->second.phase == wanted) return;
+  // A new leader may lack a marker that compaction had removed before it could copy it.
+  for (const auto& [epoch, leader] : cluster().at(event).epochs)
+    if (leader.node != moment.header.node &&
+        std::ranges::any_of(
+            logs_.ended_at(leader.node, partition), [&](const LoggedTransaction& each) {
+              return each.first_offset == event.first_offset &&
+                     each.producer == event.producer_id && each.outcome == event.state &&
+                     each.end_offset < std::min(event.end_offset, compacted_ends_[partition]);
+            }))
+      return;
   const bool is_known = decision != decisions_.end();
   // The partition has lost the marker, and its leader writes it again after the transaction's end.
   const bool is_ending = is_known && decision->second.phase.starts_with("Prepare");
@@ -107,6 +117,23 @@ void MarkerChecks::on(const Moment& moment, const Logged& event) {
 
 void MarkerChecks::on(const Moment& moment, const history::TransactionDecided& event) {
   if (outcomes_.excuses("replaced-coordinator", is_outdated(moment, event))) return;
+  // After the last epoch, the record that completes a transaction has the next producer id.
+  const bool is_new = !decisions_.contains(event.producer_id);
+  const auto former =
+      !is_new ? decisions_.end() : std::ranges::find_if(decisions_, [&](const auto& each) {
+        return each.second.id == event.id && each.second.phase.starts_with("Prepare");
+      });
+  if (former != decisions_.end()) {
+    history::TransactionDecided completed = event;
+    completed.producer_id = former->first;
+    completed.epoch = former->second.epoch;
+    completed.phase = former->second.phase == "PrepareCommit" ? "CompleteCommit" : "CompleteAbort";
+    note_decision(moment, completed);
+  }
+  note_decision(moment, event);
+}
+
+void MarkerChecks::note_decision(const Moment& moment, const history::TransactionDecided& event) {
   if (event.progress == history::TransactionDecided::kWriting &&
       event.phase.starts_with("Complete"))
     judge_markers(moment, event);

@@ -55,6 +55,7 @@ class MarkerChecks final : public Checker {
 
   // Returns whether a replaced coordinator has loaded a state that its successor has left behind.
   bool is_outdated(const Moment& moment, const history::TransactionDecided& event) const;
+  void note_decision(const Moment& moment, const history::TransactionDecided& event);
   void judge_complete(const Moment& moment, const history::TransactionDecided& event);
   void judge_markers(const Moment& moment, const history::TransactionDecided& event);
   const Excuse* loss_of(ProducerId producer) const {

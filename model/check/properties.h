@@ -193,6 +193,10 @@ inline constexpr Property kProperties[] = {
     {"Sg4", "a share group finishes its records",
      "After the faults, every record of a share group is accepted, rejected or given up.",
      "worked-off"},
+    {"Tm1", "timers and limits are kept",
+     "Nothing expires before the time that the scenario's settings give it, what is due happens, "
+     "and no size exceeds its limit.",
+     "kept-limits"},
     {"B1", "no loss in budget, no silent loss",
      "A plan that destroys fewer replicas than the acks guarantee loses nothing; one that destroys "
      "more loses only records that a fault has hit.",

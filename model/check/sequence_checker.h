@@ -26,8 +26,14 @@ class SequenceChecker : public PropertyChecker {
     Log& log = logs_[partition];
     const int64_t now_ns = moment.header.time_ns;
     int64_t& last_ns = log.appended_ns.try_emplace(event.producer_id, now_ns).first->second;
-    if (now_ns - std::exchange(last_ns, now_ns) >= bounds().producer_expiration_ns)
+    const bool was_forgotten = log.forgotten.erase({moment.header.node, event.producer_id}) > 0;
+    if (now_ns - std::exchange(last_ns, now_ns) >= bounds().producer_expiration_ns || was_forgotten)
       log.expired_end = event.batch.base_offset;
+  }
+  // As in Kafka, the age counts from a record's timestamp, not from its append. Tm1 judges that.
+  void on(const Moment& moment, const history::ProducersExpired& event) {
+    for (const ProducerId id : event.producers)
+      logs_[cluster().at(event)].forgotten.emplace(moment.header.node, id);
   }
 
  protected:
@@ -46,6 +52,7 @@ class SequenceChecker : public PropertyChecker {
     Offset deleted_end = 0;
     Offset expired_end = 0;
     std::map<ProducerId, int64_t> appended_ns;
+    std::set<std::pair<int32_t, ProducerId>> forgotten;  // by that node
   };
   ByPartition<Log> logs_;
 };

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "model/check/group_checks.h"
 #include "model/check/partition_events.h"
 #include "model/check/report.h"
+#include "model/check/settings.h"
 #include "model/stalls/setup.h"
 #include "model/state/client_events.h"
 #include "model/state/disturbance.h"
@@ -69,6 +71,7 @@ class CheckSuite final : public sim::EventObserver {
     Setup setup = {};
     Bounds bounds = {};
     std::set<std::string> uncompacted_topics = {};
+    std::optional<Settings> settings = {};  // without them, timers and limits are not judged
   };
 
   explicit CheckSuite(const Options& options);

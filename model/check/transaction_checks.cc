@@ -122,6 +122,10 @@ void TransactionChecks::on(const Moment&, const history::GroupForgotten& event) 
     jumped_.insert({event.group, partition_of(each)});
 }
 
+void TransactionChecks::on(const Moment& moment, const history::GroupDeleting& event) {
+  on(moment, history::GroupForgotten{event.group, event.partitions});
+}
+
 bool TransactionChecks::has_jumped(const Place& place) const {
   return jumped_.contains(place) || jumped_.contains({place.first, {}});
 }

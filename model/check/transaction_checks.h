@@ -37,6 +37,7 @@ class TransactionChecks final : public Checker {
   void on(const Moment& moment, const history::OffsetsReset& event);
   void on(const Moment& moment, const history::OffsetExpired& event);
   void on(const Moment& moment, const history::GroupForgotten& event);
+  void on(const Moment& moment, const history::GroupDeleting& event);
   void on(const Moment& moment, const history::TransactionEnding& event);
   void on(const Moment& moment, const history::TransactionEnded& event);
   void on(const Moment& moment, const history::ReadsCommitted& event);

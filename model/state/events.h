@@ -81,7 +81,8 @@ using RecordedEvents = EventTypes<
     history::OtherKafkaUsed, history::ClientMoved, history::RecordProcessed,
     history::StreamDiscarded, history::RequestWritten, history::ResponseRead,
     history::ConnectionEnded, history::InputOffered, history::InputAnswered, history::ResultsListed,
-    history::AddressUsed, history::RequestUnsupported>;
+    history::AddressUsed, history::RequestUnsupported, history::ProducersExpired,
+    history::GroupDeleting>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

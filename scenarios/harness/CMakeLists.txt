@@ -19,7 +19,8 @@ faultline_library(
        programs/processor_program.cc programs/producer_program.cc programs/quorum_facts.cc programs/reader_programs.cc
        programs/run_security.cc programs/share_program.cc programs/stream_program.cc programs/stream_reader.cc programs/stream_topics.cc
        programs/window_counts.cc run/build_world.cc run/episodes.cc run/program_places.cc run/session.cc
-  UNOPTIMIZED judge/sites_setup.cc plan/budget.cc plan/derive_plan.cc plan/draw_cluster.cc plan/draw_episodes.cc plan/draw_errors.cc
+  UNOPTIMIZED plan/draw_extremes.cc plan/extreme_settings.cc judge/settings.cc
+       judge/sites_setup.cc plan/budget.cc plan/derive_plan.cc plan/draw_cluster.cc plan/draw_episodes.cc plan/draw_errors.cc
        plan/draw_search.cc plan/draw_workload.cc plan/episode_traits.cc programs/admin_program.cc programs/applications.cc
        programs/build_clients.cc programs/expected_topics.cc programs/monitor_program.cc programs/script_program.cc
        programs/server_properties.cc programs/topic_operations.cc programs/users_program.cc run/branch.cc run/simulation.cc
@@ -28,7 +29,7 @@ faultline_library(
        programs/server_properties.h programs/stream_topics.h programs/topic_operations.h programs/users.h programs/window_counts.h
        programs/working_time.h
        plan/aimed_faults.h plan/budget.h plan/derive_plan.h plan/draw_cluster.h plan/draw_episodes.h plan/draw_errors.h plan/draw_search.h
-       plan/draw_workload.h plan/episode_traits.h plan/knobs.h
+       plan/draw_workload.h plan/episode_traits.h plan/knobs.h plan/draw_extremes.h plan/extreme_settings.h judge/settings.h
        judge/application_ends.h judge/bounds.h judge/episode_checks.h judge/file_events.h judge/java_exceptions.h judge/join_races.h judge/judge.h
        judge/lasting_causes.h judge/limits.h judge/queue_accounts.h judge/request_errors.h judge/site_events.h judge/sites_setup.h
        judge/stalls.h judge/stream_checks.h

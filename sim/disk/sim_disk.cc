@@ -279,6 +279,8 @@ void SimDisk::complete(Request& request) {
       const Result<NodeRef> file = core_.open(open.path, open.mode, now);
       release(request);
       if (!file) return open.complete(std::unexpected(file.error()));
+      WallTime& modified_at = core_.tree().file(*file).modified_at;
+      if (clock_ != nullptr && modified_at == WallTime{}) modified_at = clock_->wall_now();  // new
       return open.complete(std::make_unique<SimFile>(*this, *file, open.mode != OpenMode::kRead));
     }
     case Kind::kPath: {

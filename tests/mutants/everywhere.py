@@ -99,11 +99,12 @@ def failures_in(outcomes: list[dict[str, Any]]) -> dict[int, str]:
 
 def play(program: str, scenario: str, first: int, cpu_max_s: float | None = None) -> dict[str, Any]:
     """Returns the CPU time, the failures and the fingerprint of each seed."""
-    results = HOME / "played.jsonl"
+    results = HOME / f"played-{os.getpid()}.jsonl"
     results.unlink(missing_ok=True)
     ran = watched.run([program, "check", f"scenarios/{scenario}.json", "--seeds", f"{first}..{first + SEEDS_IN_TURN - 1}",
                        "--results", str(results)], str(ROOT), cpu_max_s)
     lines = results.read_text(encoding="utf-8").splitlines()[1:] if results.exists() else []
+    results.unlink(missing_ok=True)
     outcomes = [json.loads(line) for line in lines]
     failures = failures_in(outcomes)
     if ran.code is None:

@@ -4,7 +4,7 @@
 function(faultline_kept_seeds scenario)
   foreach(seed IN LISTS ARGN)
     faultline_script_test(seeds.${scenario}.${seed} "${CMAKE_COMMAND}" -E env ${faultline}  # ctest lists no command whose program is not built
-      check "${PROJECT_SOURCE_DIR}/scenarios/${scenario}.json" --seeds ${seed} LABELS repetitions)
+      check "${PROJECT_SOURCE_DIR}/scenarios/${scenario}.json" --seeds ${seed} --set faults.random.extremes=false LABELS repetitions)
   endforeach()
 endfunction()
 

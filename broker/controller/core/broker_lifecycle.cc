@@ -19,9 +19,10 @@ using wire::KafkaError;
 
 // The change of one broker's state, applied to all partitions.
 struct Move {
-  int32_t leaves = kNoLeader;   // leaves every ISR and leads nothing any more
-  int32_t arrives = kNoLeader;  // may lead again
-  bool is_unclean = false;      // the leaving broker may have lost records
+  int32_t leaves = kNoLeader;    // leaves every ISR and leads nothing any more
+  int32_t arrives = kNoLeader;   // may lead again
+  bool is_unclean = false;       // the leaving broker may have lost records
+  std::vector<Uuid> log_dirs{};  // with which it registers again
 };
 
 bool has(const std::vector<int32_t>& set, int32_t id) {
@@ -48,6 +49,11 @@ void change_partitions(const MetadataImage& image, const Move& move,
       Election election = election_of(image, topic, partition, settings);
       std::erase(election.isr, move.leaves);
       if (move.is_unclean) election.unclean = {move.leaves};
+      // The image still lacks a directory that went offline before the restart, and is back now.
+      if (std::ranges::count(move.log_dirs, partition.directory_on(move.leaves)) > 0) {
+        std::erase(election.without_copy, move.leaves);
+        std::erase(election.unplaced, move.leaves);
+      }
       change_partition(topic, index, election, active, rules, records);
     }
   }
@@ -202,7 +208,10 @@ RegisterBrokerDecision decide_register_broker(const wire::BrokerRegistrationRequ
       decision.response.error_code = KafkaError::kDuplicateBrokerRegistration;
       return decision;
     }
-    const Move move{.leaves = request.broker_id, .arrives = kNoLeader, .is_unclean = !was_clean};
+    const Move move{.leaves = request.broker_id,
+                    .arrives = kNoLeader,
+                    .is_unclean = !was_clean,
+                    .log_dirs = record.log_dirs};
     change_partitions(image, move, settings, rules, decision.records);
     record.broker_epoch = next_offset + static_cast<Offset>(decision.records.size());
   }

@@ -91,7 +91,7 @@ Producer Stepper::next_producer(const InitProducer& init) const {
   const Producer& now = now_.producer;
   if (is_new(now) || (is_used_up(now) && rules_.replace_exhausted_id)) {
     ASSERT(init.fresh_id >= 0);
-    return {init.fresh_id, 0};
+    return {init.fresh_id, is_new(now) ? init.first_epoch : ProducerEpoch{0}};
   }
   // KIP-360: the first request was processed, but its response was lost. There was no other client
   // in between; otherwise `previous` would be empty.

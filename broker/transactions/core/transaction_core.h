@@ -18,7 +18,8 @@ struct InitProducer {
   RequestId request = 0;
   int32_t timeout_ms = 0;
   std::optional<Producer> expected{};
-  ProducerId fresh_id = -1;  // see needs_fresh_id()
+  ProducerId fresh_id = -1;       // see needs_fresh_id()
+  ProducerEpoch first_epoch = 0;  // if the transactional.id is new
 };
 struct AddPartitions {
   RequestId request = 0;

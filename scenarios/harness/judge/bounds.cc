@@ -78,12 +78,6 @@ class Terms {
 };
 
 Bound longer(const Bound& one, const Bound& other) { return one.ns() >= other.ns() ? one : other; }
-Duration longest_run(const Scenario& scenario) {
-  const Faults& faults = scenario.faults;
-  const int64_t episodes =
-      faults.has_episodes() ? faults.episodes + std::ssize(faults.timeline) : 0;
-  return scenario.time + seconds(60) * episodes + scenario.settle + kFlushMax;
-}
 
 check::Bounds durations_of(const Scenario& scenario) {
   const Terms of(scenario);
@@ -216,6 +210,13 @@ Duration longest_turn(const Scenario& scenario, const Client& client) {
 }
 
 }  // namespace
+
+Duration longest_run(const Scenario& scenario) {
+  const Faults& faults = scenario.faults;
+  const int64_t episodes =
+      faults.has_episodes() ? faults.episodes + std::ssize(faults.timeline) : 0;
+  return scenario.time + seconds(60) * episodes + scenario.settle + kFlushMax;
+}
 
 check::Bounds bounds_of(const Scenario& scenario) {
   check::Bounds bounds = durations_of(scenario);

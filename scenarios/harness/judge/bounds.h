@@ -8,6 +8,8 @@
 
 namespace faultline::scenarios {
 
+Duration longest_run(const Scenario& scenario);  // until the end of the audit
+
 check::Bounds bounds_of(const Scenario& scenario);
 // How long the cluster, and then its clients, may take to recover from an episode.
 struct RecoveryBounds {

@@ -17,6 +17,7 @@
 #include "scenarios/harness/judge/lasting_causes.h"
 #include "scenarios/harness/judge/limits.h"
 #include "scenarios/harness/judge/request_errors.h"
+#include "scenarios/harness/judge/settings.h"
 #include "scenarios/harness/judge/site_events.h"
 #include "scenarios/harness/judge/sites_setup.h"
 #include "scenarios/harness/judge/stalls.h"
@@ -80,6 +81,7 @@ static check::CheckSuite::Options options_of_model(const Scenario& scenario,
   options.neglect = neglect_facts(scenario, plan);
   options.setup = setup_of(scenario);
   options.bounds = bounds_of(scenario);
+  options.settings = settings_of(scenario);
   for (const Topic& topic : scenario.topics)
     if (!is_compacted(scenario, topic)) options.uncompacted_topics.insert(topic.name);
   options.pace = pace_of(scenario);

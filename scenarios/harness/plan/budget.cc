@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/harness/programs/applications.h"
+#include "scenarios/harness/programs/topic_operations.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::scenarios {
@@ -150,8 +151,12 @@ std::set<std::string> unclean_topics(const Scenario& scenario) {
   if (permits_unclean(scenario.cluster.config)) return topics;
   for (const Topic& topic : scenario.topics)
     if (permits_unclean(topic.config)) topics.insert(topic.name);
-  for (const Operation& operation : scenario.operations)
+  for (const Operation& operation : scenario.operations) {
     if (permits_unclean(operation.config)) topics.insert(operation.topic);
+    if (operation.is_unclean)
+      for (const TopicPartition& each : partitions_of(scenario, operation))
+        topics.insert(each.topic);
+  }
   return topics;
 }
 

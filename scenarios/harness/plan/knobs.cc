@@ -10,6 +10,7 @@
 #include "broker/base/assert.h"
 #include "scenarios/harness/plan/draw_cluster.h"
 #include "scenarios/harness/plan/draw_errors.h"
+#include "scenarios/harness/plan/draw_extremes.h"
 #include "scenarios/harness/plan/draw_search.h"
 #include "scenarios/harness/plan/draw_workload.h"
 #include "scenarios/harness/programs/stream_topics.h"
@@ -83,21 +84,6 @@ std::string topic_path(const std::string& name) {
   return is_plain ? "topics." + name : fmt::format("topics[\"{}\"]", name);
 }
 
-// Returns whether the file sets the config, for the topic itself or as a default of the brokers.
-bool is_set(const Scenario& scenario, const Topic& topic, std::string_view name) {
-  const auto holds = [&](const ConfigValues& values, std::string_view key) {
-    return values.contains(std::string(key));
-  };
-  // segment.bytes and internal.segment.bytes are one setting under two names.
-  if (name == "internal.segment.bytes" && is_set(scenario, topic, "segment.bytes")) return true;
-  if (holds(topic.config, name)) return true;
-  const metadata::ConfigDef* def = metadata::find_config(metadata::topic_config_defs(), name);
-  ASSERT(def != nullptr);
-  return std::ranges::any_of(def->synonyms, [&](const metadata::ConfigSynonym& synonym) {
-    return holds(scenario.cluster.config, synonym.name);
-  });
-}
-
 bool is_default(const Cluster& cluster, std::string_view name) {
   const Cluster blank;
   if (name == "disk.writeback_after")
@@ -136,6 +122,9 @@ std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
   if (scenario.faults.episodes > 0 && (random.clusters || random.workloads))
     return draw_search(scenario, seed);
   if (random.profile != FaultProfile::kSwarm || !random.knobs) return settings;
+  if (random.extremes && !scenario.faults.has_episodes() && scenario.cluster.has_own_brokers() &&
+      scenario.cluster.site.empty())
+    return draw_extremes(scenario, seed);
   if (random.clusters)
     std::ranges::move(draw_cluster(scenario, seed), std::back_inserter(settings));
   if (random.workloads)
@@ -150,7 +139,7 @@ std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
         settings.push_back({fmt::format("cluster.config.{}", name), value});
   for (const Topic& topic : scenario.topics)
     for (const SwarmSetting& knob : kTopicKnobs) {
-      if (!is_set(scenario, topic, knob.name))
+      if (!sets_topic_config(scenario, topic, knob.name))
         twist(fmt::format("{}.config.{}", topic_path(topic.name), knob.name), knob, seed, settings);
     }
   for (const Client& client : scenario.clients) {

@@ -44,6 +44,8 @@ constexpr int8_t kTopicResource = 2;   // Kafka's numbers
 constexpr int8_t kBrokerResource = 4;
 constexpr int8_t kSetConfig = 0;
 constexpr int8_t kDynamicTopicConfig = 1;
+constexpr int8_t kPreferredElection = 0;
+constexpr int8_t kUncleanElection = 1;
 constexpr int8_t kUpgrade = 1;
 constexpr int8_t kSafeDowngrade = 2;
 
@@ -75,6 +77,8 @@ class AdminProgram final : public sim::Program {
     for (const Operation& operation : scenario_.operations) {
       const Result<void> slept = co_await wait_for(&operation);
       if (!slept) co_return;
+      if (env_.clock.now() >= signals_.workload_end)
+        break;  // an earlier one has taken all the time
       emit(env_.probe, kNumber, as_event(operation));
       const Instant asked = env_.clock.now();
       confirmations_.push_back(Confirmation::kNever);
@@ -156,6 +160,7 @@ class AdminProgram final : public sim::Program {
       case OperationKind::kCreatePartitions:
       case OperationKind::kAlterConfigs:
       case OperationKind::kDeleteRecords:
+      case OperationKind::kDeleteGroup:
       case OperationKind::kResetOffsets: {
         const Result<KafkaError> error = co_await topics_.carry_out(operation);
         has_worked = error && is_carried_out(*error);
@@ -287,6 +292,7 @@ class AdminProgram final : public sim::Program {
 
   Task<bool> elect(const Operation* operation) {
     wire::ElectLeadersRequest request;
+    request.election_type = operation->is_unclean ? kUncleanElection : kPreferredElection;
     request.topic_partitions.emplace();
     for (const TopicPartition& each : partitions_of(scenario_, *operation))
       request.topic_partitions->push_back({each.topic, {each.partition}});

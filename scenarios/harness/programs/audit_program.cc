@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "broker/client/admin.h"
@@ -301,8 +302,12 @@ class AuditProgram final : public sim::Program {
     for (const Topic& topic : scenario_.topics)
       if (!metadata::is_internal_topic(topic.name))
         counts[topic.name] = static_cast<int32_t>(topic.partitions);
+    // An operation that the cluster rejects holds up the later ones.
+    const auto is_pending = [&](const std::string& topic) {
+      return std::ranges::count(signals_.operations_left, "delete-topic " + topic) > 0;
+    };
     if (has(OperationKind::kCreateTopic) || has(OperationKind::kCreatePartitions) ||
-        has_applications(scenario_)) {
+        has_applications(scenario_) || std::ranges::any_of(counts | std::views::keys, is_pending)) {
       Result<Counts> found = co_await admin_.topics();
       while (!found) {
         if (found.error().code == ErrorCode::kCancelled) co_return std::unexpected(found.error());
@@ -314,7 +319,8 @@ class AuditProgram final : public sim::Program {
     }
     std::vector<TopicPartition> partitions;
     for (const auto& [topic, count] : counts)
-      for (int32_t i = 0; i < count && !has(OperationKind::kDeleteTopic, topic); ++i)
+      for (int32_t i = 0;
+           i < count && (!has(OperationKind::kDeleteTopic, topic) || is_pending(topic)); ++i)
         partitions.push_back({topic, i});
     co_return partitions;
   }

@@ -425,6 +425,8 @@ std::unique_ptr<sim::Program> make_broker_program(Env& env, const Scenario& scen
   config.transaction_rules = rules.transactions;
   config.ring_topics = ring_topics_of(scenario);
   config.place_of_key = place_of_key(scenario);
+  if (const int64_t room = scenario.cluster.counter_room; room > 0)
+    config.first_transactional_epoch = static_cast<ProducerEpoch>(INT16_MAX - 1 - room);
   const bool was_changed = machine.release != sim::BrokerRelease::kSame;
   config.metadata_version_max =
       metadata_version_of(was_changed ? machine.release : scenario.cluster.release);

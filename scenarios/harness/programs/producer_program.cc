@@ -106,6 +106,11 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
     Instant due = time_.start();
     for (int64_t number = 0;; ++number) {
       due = next_arrival(due, number);
+      if (is_quiet_at(due)) {
+        CO_TRY(co_await commit());
+        skipped_ = skipped_ + (quiet_end() - due);
+        due = quiet_end();
+      }
       CO_TRY(co_await time_.sleep_until(std::min(due, time_.stop())));
       if (time_.is_over()) break;
       if (transactions_ && open_records_ == 0) transactions_->begin();
@@ -155,10 +160,16 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
     has_failed_ |= result.outcome != client::BatchOutcome::kAcked;
   }
 
+  Instant quiet_end() const { return signals_.begin + client_.quiet_from + client_.quiet_for; }
+  bool is_quiet_at(Instant time) const {
+    return time >= signals_.begin + client_.quiet_from && time < quiet_end();
+  }
+
   // `last`: the previous arrival.
   Instant next_arrival(Instant last, int64_t number) {
     const Rate& rate = client_.rate;
-    if (client_.arrivals == Arrivals::kEven) return time_.start() + rate.per * number / rate.count;
+    if (client_.arrivals == Arrivals::kEven)
+      return time_.start() + skipped_ + rate.per * number / rate.count;
     return last + Duration{arrivals_.exponential(rate.per.ns)} / rate.count;
   }
 
@@ -277,6 +288,7 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
   client::Producer producer_;
   std::optional<client::TracedTransactions> transactions_;  // if it has a transactional.id
   int64_t open_records_ = 0;                                // in the current transaction
+  Duration skipped_;                                        // by the quiet period
   bool has_failed_ = false;
   bool was_blocked_ = false;  // in a send or commit, and it has been behind its rate since
   // The producers of a scale model would otherwise all use the same partition at the same time.

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "broker/history/commits.h"
+#include "broker/history/groups.h"
 #include "broker/history/operations.h"
 #include "broker/wire/messages/list_offsets.h"
 #include "scenarios/harness/schema/description.h"
@@ -25,6 +26,7 @@ bool is_done(OperationKind kind, KafkaError error) {
     return true;
   if (kind == OperationKind::kDeleteTopic && error == KafkaError::kUnknownTopicOrPartition)
     return true;
+  if (kind == OperationKind::kDeleteGroup && error == KafkaError::kGroupIdNotFound) return true;
   return error == KafkaError::kNone;
 }
 
@@ -97,6 +99,8 @@ std::string details_of(const Operation& operation) {
     words.emplace_back(release_words()[static_cast<size_t>(operation.release)].name);
   for (const auto& [name, value] : operation.config)
     words.push_back(fmt::format("{}={}", name, value));
+  if (operation.is_unclean) words.emplace_back("unclean");
+  if (operation.kind == kDeleteGroup) words.push_back("group " + operation.group);
   const bool has_offset = operation.offset >= 0;
   if (operation.kind == kDeleteRecords)
     words.push_back(has_offset ? fmt::format("before offset {}", operation.offset) : "all");
@@ -147,7 +151,22 @@ Task<Result<KafkaError>> TopicOperations::ask(const Operation* operation) {
     std::vector<TopicPartition> partitions = partitions_of(scenario_, *operation);
     co_return co_await admin_.delete_records(std::move(partitions), operation->offset);
   }
+  if (operation->kind == kDeleteGroup) co_return co_await delete_group(operation);
   co_return co_await reset_offsets(operation);
+}
+
+Task<Result<KafkaError>> TopicOperations::delete_group(const Operation* operation) {
+  std::vector<TopicPartition> partitions;
+  if (!operation->topic.empty() || !operation->partitions.empty())
+    partitions = partitions_of(scenario_, *operation);
+  std::vector<history::GroupPartition> named;
+  for (const TopicPartition& id : partitions) named.push_back({id.topic, id.partition});
+  emit(env_.probe, kNumber, history::GroupDeleting{operation->group, named});
+  const Result<KafkaError> error =
+      co_await admin_.delete_group(operation->group, std::move(partitions));
+  if (error == KafkaError::kNone)
+    emit(env_.probe, kNumber, history::GroupForgotten{operation->group, named});
+  co_return error;
 }
 
 // Like Kafka's tool: looks up the offset for each partition and sends them all in one commit.

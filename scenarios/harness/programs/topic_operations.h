@@ -38,6 +38,7 @@ class TopicOperations {
 
   Task<Result<wire::KafkaError>> ask(const Operation* operation);
   Task<Result<wire::KafkaError>> reset_offsets(const Operation* operation);
+  Task<Result<wire::KafkaError>> delete_group(const Operation* operation);
 
   Env& env_;
   const Scenario& scenario_;

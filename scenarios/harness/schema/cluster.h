@@ -157,6 +157,7 @@ struct Cluster {
   CpuModel cpu;
   MachineLimits limits{};
   bool whims = false;
+  int64_t counter_room = 0;  // 0: counters begin at 0
   // Only for real brokers.
   bool has_remote_storage = false;
   std::vector<std::string> log_levels{};  // "INFO" or "LOGGER=INFO"

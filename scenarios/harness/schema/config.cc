@@ -275,6 +275,21 @@ std::vector<int64_t> topic_integers(const Scenario& scenario, const Topic& topic
   return values;
 }
 
+bool sets_topic_config(const Scenario& scenario, const Topic& topic, std::string_view name) {
+  const auto holds = [&](const ConfigValues& values, std::string_view key) {
+    return values.contains(std::string(key));
+  };
+  // segment.bytes and internal.segment.bytes are one setting under two names.
+  if (name == "internal.segment.bytes" && sets_topic_config(scenario, topic, "segment.bytes"))
+    return true;
+  if (holds(topic.config, name)) return true;
+  const metadata::ConfigDef* def = metadata::find_config(metadata::topic_config_defs(), name);
+  ASSERT(def != nullptr);
+  return std::ranges::any_of(def->synonyms, [&](const metadata::ConfigSynonym& synonym) {
+    return holds(scenario.cluster.config, synonym.name);
+  });
+}
+
 bool is_compacted(const Scenario& scenario, const Topic& topic) {
   const auto compacts = [](const ConfigValues& values) {
     const auto policy = values.find("cleanup.policy");

@@ -47,6 +47,8 @@ bool topic_boolean(const Scenario& scenario, const Topic& topic, std::string_vie
 // changes it.
 std::vector<int64_t> topic_integers(const Scenario& scenario, const Topic& topic,
                                     std::string_view name);
+// Returns whether the file sets the config, for the topic itself or as a default of the brokers.
+bool sets_topic_config(const Scenario& scenario, const Topic& topic, std::string_view name);
 // Returns whether the topic is compacted at any time during the run.
 bool is_compacted(const Scenario& scenario, const Topic& topic);
 

@@ -111,6 +111,23 @@ void describe_values(Visitor& v, Client& client, bool applies) {
   }
 }
 
+void describe_quiet(Visitor& v, Client& client, bool applies) {
+  const auto key = [&](std::string_view name, std::string_view doc, Duration value) {
+    return Key{.name = name,
+               .doc = doc,
+               .applies = applies,
+               .applies_to = "built-in producers",
+               .is_default = value == Duration{}};
+  };
+  v.duration(key("quiet_from", "When the quiet period begins.", client.quiet_from),
+             client.quiet_from, kTime);
+  v.duration(key("quiet_for",
+                 "How long the client stays connected but sends no records. It ends its "
+                 "transaction first.",
+                 client.quiet_for),
+             client.quiet_for, kTime);
+}
+
 void describe_producer(Visitor& v, Client& client, bool applies) {
   v.rate({.name = "rate",
           .doc = "Average rate at which the client sends records.",
@@ -141,6 +158,7 @@ void describe_producer(Visitor& v, Client& client, bool applies) {
                 .applies_to = kProducers},
                client.value_size, {.min = 24, .max = 64 << 20});
   describe_values(v, client, applies);
+  describe_quiet(v, client, applies && client.library == ClientLibrary::kBuiltIn);
   for (const ShortKey& key : kShortKeys) {
     const auto* def = metadata::find_config(client_config_defs(ClientType::kProducer), key.config);
     ASSERT(def != nullptr);

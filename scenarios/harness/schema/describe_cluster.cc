@@ -238,6 +238,21 @@ void describe_real_only(Visitor& v, Cluster& cluster) {
       {.item = "thread dump", .shorthand = "at", .example = R"([{"at": "5s", "node": "b1"}])"});
 }
 
+void describe_rare_paths(Visitor& v, Cluster& cluster) {
+  v.boolean({.name = "whims",
+             .doc = "Makes brokers do some work at random times, earlier than necessary: roll a "
+                    "segment, flush, write a snapshot, drop a fetch session. Some also load their "
+                    "groups slowly. Whims end with the faults."},
+            cluster.whims);
+  v.integer({.name = "counter_room",
+             .doc = "Makes sequence numbers and the epochs of transactional ids begin this far "
+                    "below their largest values, so that they run out. Other producers begin in "
+                    "their last epoch but one.",
+             .default_text = "all counters begin at 0",
+             .is_default = cluster.counter_room == 0},
+            cluster.counter_room, {1, 30'000});
+}
+
 }  // namespace
 
 void describe_sites(Visitor& v, Scenario& scenario) {
@@ -310,11 +325,7 @@ void describe_cluster(Visitor& v, Cluster& cluster) {
         cluster.clocks.drift_ppm, {0, 100'000});
     v.end_object();
   }
-  v.boolean({.name = "whims",
-             .doc = "Makes brokers do some work at random times, earlier than necessary: roll a "
-                    "segment, flush, write a snapshot, drop a fetch session. Some also load their "
-                    "groups slowly. Whims end with the faults."},
-            cluster.whims);
+  describe_rare_paths(v, cluster);
   if (v.begin_object({.name = "cpu", .doc = "The CPUs of each broker."})) {
     describe_processors(v, cluster.limits, /*is_of_node=*/false);
     v.ratio({.name = "speed", .doc = "Speed relative to the reference machine."},

@@ -337,6 +337,13 @@ void describe_random(Visitor& v, Scenario& scenario) {
                     "the file leaves open: transactions, groups, timeouts, operations. With "
                     "episodes: more clients and topics, and operations."},
             random.workloads);
+  v.boolean({.name = "extremes",
+             .doc = "Whether a swarm also chooses timers of seconds, tight limits, more nodes and "
+                    "disks, counters near their end, errors of single files, and outages that "
+                    "outlast every timeout, for which it extends until.time. With `workloads`, it "
+                    "adds clients, quiet periods, and all other operations.",
+             .is_default = !random.extremes},
+            random.extremes);
   v.words({.name = "releases",
            .doc = "With episodes and `clusters`, every third seed starts with the oldest of these "
                   "releases, and restarts nodes with any of them."},

@@ -11,7 +11,7 @@ using enum OperationKind;
 constexpr Word kKinds[] = {
     {"reassign-partitions", "Moves partitions to other brokers (kafka-reassign-partitions)."},
     {"cancel-reassignment", "Cancels reassignments that are not complete."},
-    {"elect-leaders", "Runs a preferred leader election (kafka-leader-election)."},
+    {"elect-leaders", "Runs a preferred or unclean leader election (kafka-leader-election)."},
     {"add-controller", "Adds a controller to the voters (kafka-metadata-quorum)."},
     {"remove-controller", "Removes a controller from the voters."},
     {"create-topic", "Creates one of `topics`, which does not exist until then (kafka-topics)."},
@@ -30,6 +30,9 @@ constexpr Word kKinds[] = {
      "log_dirs)."},
     {"fail-over",
      "Stops clients, and starts them at the other site on the copies of their topics."},
+    {"delete-group",
+     "Deletes a group as soon as it has no members. With `topic` or `partitions`, deletes only "
+     "their offsets (kafka-consumer-groups)."},
 };
 
 constexpr Word kPositions[] = {
@@ -69,11 +72,12 @@ void describe_partitions(Visitor& v, Operation& operation) {
 
 void describe_targets(Visitor& v, Operation& operation) {
   const bool resets = operation.kind == kResetOffsets;
+  const bool is_of_group = resets || operation.kind == kDeleteGroup;
   v.text({.name = "group",
           .doc = "The group.id of the group's consumers.",
-          .required = resets,
-          .applies = resets,
-          .applies_to = "reset-offsets"},
+          .required = is_of_group,
+          .applies = is_of_group,
+          .applies_to = "reset-offsets and delete-group"},
          operation.group, Names::kAnything);
   const bool moves = operation.kind == kFailOver;
   v.texts({.name = "clients",
@@ -100,6 +104,13 @@ void describe_targets(Visitor& v, Operation& operation) {
              .applies = is_of_offsets(operation.kind),
              .applies_to = "delete-records and reset-offsets"},
             operation.offset, {-1, INT64_MAX});
+  v.boolean({.name = "unclean",
+             .doc = "Whether any live replica may become the leader of a partition that has none, "
+                    "even if committed records are lost (--election-type unclean).",
+             .applies = operation.kind == kElectLeaders,
+             .applies_to = "elect-leaders",
+             .is_default = !operation.is_unclean},
+            operation.is_unclean);
 }
 
 }  // namespace
@@ -124,7 +135,7 @@ void describe_operation(Visitor& v, Operation& operation) {
   v.text({.name = "topic",
           .doc = "The topic. For operations on offsets, it selects all of its partitions.",
           .required = is_of_topic(kind),
-          .applies = is_of_topic(kind) || is_of_offsets(kind),
+          .applies = is_of_topic(kind) || is_of_offsets(kind) || kind == kDeleteGroup,
           .applies_to = "operations on topics and offsets"},
          operation.topic, Names::kTopic);
   describe_partitions(v, operation);

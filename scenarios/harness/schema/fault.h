@@ -84,6 +84,7 @@ struct RandomFaults {
   // A swarm also draws what clients and administrators do (run/draw_workload.h).
   bool workloads = false;
   // With episodes, these two need no swarm, and mean what run/draw_search.h draws.
+  bool extremes = false;              // a swarm also draws what plan/draw_extremes.h lists
   std::vector<std::string> releases;  // "4.0"
   int64_t errors = 0;  // a seed adds at most so many to Scenario::errors (run/draw_errors.h)
   Duration from = seconds(1);

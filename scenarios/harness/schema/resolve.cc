@@ -492,6 +492,14 @@ void Resolver::random() {
     if (random.clusters) error(path + ".clusters", "needs a swarm with knobs", kHint);
     if (random.workloads) error(path + ".workloads", "needs a swarm with knobs", kHint);
   }
+  if (random.extremes &&
+      (random.profile != FaultProfile::kSwarm || !random.knobs || scenario_.faults.has_episodes() ||
+       !scenario_.cluster.has_own_brokers() || !scenario_.cluster.site.empty()))
+    warning(path + ".extremes",
+            "has no effect: it needs a swarm with knobs, Faultline's own brokers, and no "
+            "episodes or sites");
+  if (scenario_.cluster.counter_room > 0 && !scenario_.cluster.has_own_brokers())
+    error("cluster.counter_room", "needs Faultline's own brokers");
   for (FaultBudget& budget : random.budget) {
     parties(budget.fault, fmt::format("{}.budget.{}", path, sim::to_string(budget.fault.kind)));
     const bool may_destroy = sim::traits(budget.fault.kind).harm != sim::FaultHarm::kNone;

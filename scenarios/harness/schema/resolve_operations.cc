@@ -49,8 +49,9 @@ class Checker {
     if (!operation.topic.empty()) check_topic(operation, path);
     for (const AssignedPartition& each : operation.partitions) {
       check(each, path + ".partitions");
-      const bool changes_offsets =
-          operation.kind == kDeleteRecords || operation.kind == kResetOffsets;
+      const bool changes_offsets = operation.kind == kDeleteRecords ||
+                                   operation.kind == kResetOffsets ||
+                                   operation.kind == kDeleteGroup;
       if (changes_offsets && internal_partitions(scenario_, each.topic) > 0)
         error(path + ".partitions",
               fmt::format(
@@ -63,7 +64,8 @@ class Checker {
     if (operation.kind == kAlterConfigs && operation.config.empty())
       error(path + ".config", "name the settings to change");
     if (operation.kind == kMoveReplicas) check(operation.node, path + ".node");
-    if (operation.kind == kResetOffsets) check_group(operation, path);
+    if (operation.kind == kResetOffsets || operation.kind == kDeleteGroup)
+      check_group(operation, path);
     if (operation.kind == kAddController || operation.kind == kRemoveController)
       check_controller(operation, path);
   }

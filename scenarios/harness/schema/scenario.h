@@ -164,6 +164,8 @@ struct Client {
   std::vector<ValueField> fields;    // if not empty, values are JSON objects with these fields
   std::vector<std::string> samples;  // if not empty, the values, in turn; see samples.h
   LateRecords late;
+  Duration quiet_from;  // since the start of the run
+  Duration quiet_for;
 
   // Consumer: the partitions it reads. If the file names none, all partitions of its topics.
   std::vector<AssignedPartition> assignment;
@@ -241,6 +243,7 @@ enum class OperationKind : uint8_t {
   kSetRelease,
   kMoveReplicas,
   kFailOver,
+  kDeleteGroup,
 };
 
 enum class NewPosition : uint8_t { kEarliest, kLatest, kOffset };
@@ -258,14 +261,15 @@ struct Operation {
   int64_t disk = 1;                                      // of `node`, to which its replicas move
   int64_t partition_count = 0;                           // the new number of partitions
   ConfigValues config;  // the configs to change; others keep their values
-  std::string group;    // group whose offsets are reset as soon as it has no active members
+  std::string group;    // it is reset or deleted as soon as it has no active members
   NewPosition to = NewPosition::kEarliest;
   // delete-records: first offset to keep; reset-offsets: new position; -1: end of the partition.
   int64_t offset = -1;
   int64_t throttle = 0;                // of a reassignment, in bytes a second; 0: none
   std::vector<std::string> clients{};  // those that fail over to `site`
   std::string site{};
-  int64_t episode = 0;  // if not 0, `at` counts from the beginning of this episode
+  int64_t episode = 0;      // if not 0, `at` counts from the beginning of this episode
+  bool is_unclean = false;  // of an election
 };
 
 // Requests that the brokers fail on demand (broker/server/scripted_errors.h).

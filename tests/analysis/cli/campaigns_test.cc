@@ -64,15 +64,16 @@ INSTANTIATE_TEST_SUITE_P(
 
 // This seed draws seven brokers. The sixth node of the file is the consumer c1.
 TEST(ShippedSeeds, name_the_nodes_of_the_cluster_that_they_draw) {
-  const Captured captured =
-      faultline({"run", shipped("cluster-swarm"), "--seed", "12250052", "-v"});
+  const Captured captured = faultline({"run", shipped("cluster-swarm"), "--seed", "12250052", "-v",
+                                       "--set", "faults.random.extremes=false"});
   EXPECT_TRUE(captured.out.contains("read_error          b6")) << captured.out;
 }
 
 // In this seed, a processor aborts and asks a coordinator that was cut off where to go on.
 TEST(ScenarioMutants, a_replaced_coordinator_that_returns_offsets_breaks_exactly_once) {
   const Captured captured = faultline({"run", shipped("swarm-everything"), "--seed", "13700230",
-                                       "--set", R"(rules_off=["confirm_stable_offsets"])"});
+                                       "--set", "faults.random.extremes=false", "--set",
+                                       R"(rules_off=["confirm_stable_offsets"])"});
   EXPECT_EQ(captured.exit, Exit::kViolated);
   EXPECT_TRUE(captured.out.contains("exactly once (T3)")) << captured.out;
 }

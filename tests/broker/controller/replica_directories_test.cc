@@ -88,6 +88,21 @@ TEST_F(TwoDisks, a_replica_on_a_failed_disk_does_not_lead_when_its_broker_could)
   EXPECT_EQ(partition(0).leader, 1);
 }
 
+TEST_F(TwoDisks, the_last_leader_is_awaited_if_it_registers_with_its_disk_again) {
+  image.topics["t"].partitions[1].isr = {1};
+  lose(2);
+  take(decide_fence_broker(1, image, {}, {}));
+  wire::BrokerRegistrationRequest request;
+  request.broker_id = 1;
+  request.incarnation_id = Uuid::from_words(9, 9);
+  request.log_dirs = {disk(1), disk(2)};
+  request.features.push_back({"eligible.leader.replicas.version", 0, 1});
+  const RegisterBrokerDecision decision = decide_register_broker(request, image, 10, false, {}, {});
+  ASSERT_EQ(decision.response.error_code, KafkaError::kNone);
+  take(decision.records);
+  EXPECT_EQ(partition(1).leader, -1) << "broker 2 lacks committed records";
+}
+
 TEST_F(TwoDisks, only_directories_that_are_known_to_be_lost_are_offline) {
   const metadata::BrokerImage& broker = image.brokers[1];
   EXPECT_TRUE(broker.has_directory(disk(1)));

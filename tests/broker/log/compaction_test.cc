@@ -52,6 +52,14 @@ TEST(Compaction, changes_nothing_during_a_pause) {
   EXPECT_LT(batches().size(), before.size());
 }
 
+TEST(Compaction, passes_a_batch_with_more_keys_than_its_table_holds) {
+  CompactedLog table;
+  table.append({{"a", "1"}, {"b", "1"}, {"c", "1"}});
+  table.fill(100);
+  const DirtyRange range = *table.storage.run(table.log->find_dirty_range(0));
+  EXPECT_EQ(*table.storage.run(table.log->compact(range, 2)), 3);
+}
+
 TEST(Compaction, a_segment_is_durable_before_the_next_one_begins) {
   CompactedLog story;
   story.fill(200);

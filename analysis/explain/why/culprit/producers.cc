@@ -150,7 +150,9 @@ class ProducersDetective : public Detective {
     const int32_t sequence = batch.base_sequence();
     const std::string sends = fmt::format("sends sequence {} of producer {} for {}", sequence,
                                           batch.producer_id(), id.to_string());
-    if (sequence > 0 && sent.empty())
+    // With cluster.counter_room, a producer begins near the end of its epochs and sequences.
+    if (sequence > 0 && sent.empty() &&
+        (batch.producer_epoch() < INT16_MAX - 1 || sequence < INT32_MAX / 2))
       return fmt::format("{} as the first of epoch {}, which must start with 0", sends,
                          batch.producer_epoch());
     const Sent before = std::exchange(sent[sequence], {batch.crc(), batch.record_count(), first});

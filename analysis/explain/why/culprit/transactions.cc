@@ -238,7 +238,9 @@ class TransactionsDetective : public Detective {
 
   void judge_identity(const std::string& id, const auto& response) {
     const auto stored = stored_epochs_.find({node(), response.producer_id});
-    if (response.error_code == Error::kNone && has_coordinators_ &&
+    // After the last epoch, the stored decision names the next id, which its event does not show.
+    const bool is_next_id = response.producer_epoch == 0 && exchange().api == wire::ApiKey::kEndTxn;
+    if (response.error_code == Error::kNone && has_coordinators_ && !is_next_id &&
         (stored == stored_epochs_.end() || stored->second < response.producer_epoch))
       suspect(fmt::format(
           "confirms the {} request of {} with producer {} in epoch {}, although it "

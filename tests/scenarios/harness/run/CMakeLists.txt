@@ -6,7 +6,7 @@ faultline_test(
        handovers_test.cc harm_test.cc in_sync_test.cc join_races_test.cc judge_test.cc lost_contact_test.cc meddling_network.cc
        mutants_test.cc nearest_replica_test.cc operations_test.cc outages_test.cc plans_test.cc profiles_test.cc regressions_test.cc
        remedies_test.cc replicas_test.cc request_errors_test.cc server_properties_test.cc session_test.cc simulation_test.cc swarm_test.cc
-       topic_operations_test.cc transactions_test.cc
+       topic_operations_test.cc transactions_test.cc extremes_test.cc limits_test.cc
   DEPS faultline_scenarios
   LABELS sim)
 faultline_aliases(scenario_run_test request_errors_test episodes_test harm_test regressions_test)

@@ -5,8 +5,11 @@
 #include <fstream>
 #include <sstream>
 
+#include "broker/history/commits.h"
 #include "broker/history/groups.h"
+#include "broker/history/records.h"
 #include "broker/history/states.h"
+#include "broker/history/transactions.h"
 #include "tests/broker/client/stories.h"
 #include "tests/support/places.h"
 
@@ -41,6 +44,64 @@ TEST(Regressions, a_member_sends_heartbeats_without_waiting_for_metadata) {
 
 TEST(Regressions, a_share_consumer_looks_for_a_missing_leader) {
   passes("share-consumer-without-leader.yaml");
+}
+
+TEST(Regressions, producers_go_on_after_their_last_epochs_and_sequence_numbers) {
+  constexpr int32_t kBroker = 1;
+  constexpr int32_t kTill = 3;
+  for (const RunResult& run : passes("last-epochs.yaml")) {
+    const auto identities = told<history::IdentityGiven>(run, kTill);
+    EXPECT_EQ(identities.front().epoch, INT16_MAX - 4);
+    EXPECT_NE(identities.back().producer_id, identities.front().producer_id);
+    const auto batches = told<history::LogAppended>(run, kBroker);
+    EXPECT_EQ(std::ranges::count(batches, INT32_MAX - 2, &history::LogAppended::base_sequence), 1);
+  }
+}
+
+TEST(Regressions, transactional_ids_expire_at_their_own_interval) {
+  passes("expiry-between-aborts.yaml");
+}
+
+TEST(Regressions, a_batch_expires_while_it_is_still_open) { passes("open-batch-expires.yaml"); }
+
+TEST(Regressions, a_consumer_keeps_the_response_to_a_fetch_with_an_added_topic) {
+  passes("lookup-of-one-topic.yaml");
+}
+
+TEST(Regressions, retention_keeps_a_segment_that_compaction_has_just_emptied) {
+  passes("emptied-segment.yaml");
+}
+
+TEST(Regressions, a_rejected_operation_holds_up_later_ones_without_an_alarm) {
+  const std::ifstream file(places::source_dir() +
+                           "/tests/scenarios/harness/run/regressions/operation-held-up.yaml");
+  std::ostringstream text;
+  text << file.rdbuf();
+  const check::CheckReport report = run_scenario(parsed(text.str()), {}).report;
+  EXPECT_NE(report.verdict, check::Verdict::kViolated) << check::report_text(report);
+}
+
+TEST(Regressions, a_deleted_group_has_no_offsets_and_a_quiet_producer_sends_nothing) {
+  constexpr int32_t kShop = 2;
+  for (const RunResult& run : passes("deleted-group.yaml")) {
+    const auto kept_topics = [&](int32_t member) {
+      std::vector<std::string> topics;
+      for (const auto& found : told<history::CommittedFound>(run, member))
+        for (const history::GroupOffset& each : found.offsets)
+          if (each.offset >= 0) topics.push_back(each.topic);
+      return topics;
+    };
+    EXPECT_EQ(kept_topics(kShop + 2), std::vector<std::string>{"orders"});
+    EXPECT_EQ(kept_topics(kShop + 3), std::vector<std::string>{});
+    const sim::EventLog& log = run.recorder->log();
+    for (uint64_t i = 0; i < log.end_index(); ++i) {
+      const EventHeader header = log.at(i).header;
+      const int64_t at_ms = (header.time_ns - run.begin.ns) / 1'000'000;
+      if (header.node == kShop && header.kind == history::SendInvoked::kType.id) {
+        EXPECT_TRUE(at_ms <= 3000 || at_ms >= 7000) << at_ms;
+      }
+    }
+  }
 }
 
 TEST(Regressions, a_consumer_fetches_while_a_lookup_hangs) { passes("hanging-lookup.yaml"); }
