@@ -122,7 +122,11 @@ class CoordinatorLimitsChecker final : public LimitChecker {
     if ((!expiration.is_reached() && !retention.is_reached()) || has_lost_ ||
         !is_time_to_look(moment))
       return;
-    const int64_t calm_ns = cluster_calm_since();
+    int64_t calm_ns = cluster_calm_since();
+    for (const std::string_view topic : {kTransactionsTopic, kOffsetsTopic})
+      for (const PartitionState& each : cluster().partitions_of(topic))
+        if (settings().cluster_nodes > 1)
+          calm_ns = std::max(calm_ns, each.is_led() ? each.changed_ns : kNever);
     for (auto& [name, id] : ids_) {
       if (!is_late(moment, id.idle_ns + expiration.most + clock_error_ns(), calm_ns,
                    expiration.interval))

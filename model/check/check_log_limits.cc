@@ -160,6 +160,10 @@ class LogLimitsChecker final : public LimitChecker {
 
   void on(const Moment& moment, const history::NodeStarted&) {
     serving_ns_.erase(moment.header.node);
+    active_.erase(moment.header.node);
+  }
+  void on(const Moment&, const history::BrokerDecided& event) {
+    if (event.state == history::BrokerDecided::kActive) active_.insert(event.broker);
   }
   void on(const Moment& moment, const TimePassed&) {
     if (timed_.empty() || !is_time_to_look(moment)) return;
@@ -167,7 +171,7 @@ class LogLimitsChecker final : public LimitChecker {
     const int64_t now_ns = moment.header.time_ns;
     if (cluster_calm_since() < now_ns)
       for (int32_t node = 1; node <= settings().cluster_nodes; ++node)
-        serving_ns_.try_emplace(node, now_ns);
+        if (active_.contains(node)) serving_ns_.try_emplace(node, now_ns);
     for (const PartitionState* const state : timed_) {
       Partition& partition = partitions_[*state];
       for (auto& [node, log] : partition.logs) {
@@ -405,6 +409,7 @@ class LogLimitsChecker final : public LimitChecker {
 
   ByPartition<Partition> partitions_;
   std::vector<const PartitionState*> timed_;
+  std::set<int32_t> active_;               // brokers that were unfenced since their start
   std::set<std::string> deleted_;          // topics
   std::map<int32_t, int64_t> serving_ns_;  // by broker
 };

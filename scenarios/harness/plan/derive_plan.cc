@@ -301,7 +301,11 @@ Nodes number_nodes(const Scenario& scenario) {
 }
 
 std::string plan_file(const Scenario& scenario, uint64_t seed) {
-  return to_plan_json(make_concrete(scenario, seed), seed, draw_settings(scenario, seed));
+  std::vector<Override> settings = draw_settings(scenario, seed);
+  // With the swarm in its settings, a plan would draw again for the clients that were added.
+  if (!scenario.faults.has_episodes())
+    std::erase_if(settings, [](const Override& each) { return each.path == "faults"; });
+  return to_plan_json(make_concrete(scenario, seed), seed, settings);
 }
 
 sim::FaultPlan derive_plan(const Scenario& scenario, uint64_t seed) {

@@ -170,6 +170,16 @@ TEST(Extremes, change_no_value_that_the_file_sets) {
   }
 }
 
+TEST(Extremes, are_not_drawn_again_when_a_plan_is_replayed) {
+  const Scenario file = read_swarm("scenarios/swarm-everything.json");
+  for (uint64_t seed = 1; seed <= 8; ++seed) {
+    const std::string text = plan_file(file, seed);
+    const PlanText plan{text, "plan.json"};
+    EXPECT_EQ(to_json(played_by(seed, parsed(to_json(file), &plan))),
+              to_json(make_concrete(file, seed)));
+  }
+}
+
 TEST(Extremes, are_not_drawn_for_a_released_swarm) {
   const Scenario released = read_swarm("tests/released/d808ce21/scenarios/swarm-everything.json");
   for (uint64_t seed = 1; seed <= 20; ++seed) {
