@@ -40,8 +40,8 @@ class CoordinatorLimitsChecker final : public LimitChecker {
                      : now_ns;
   }
   void on(const Moment&, const RecordsLost& lost) {
-    has_lost_ |=
-        lost.partition.topic == kTransactionsTopic || lost.partition.topic == kOffsetsTopic;
+    has_lost_ |= lost.partition.topic == kTransactionsTopic ||
+                 lost.partition.topic == kOffsetsTopic || lost.partition.topic == kMetadataTopic;
   }
 
   // --- groups ---

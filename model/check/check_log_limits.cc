@@ -97,13 +97,11 @@ class LogLimitsChecker final : public LimitChecker {
   // From now on, replicas may have different records at one offset.
   void on(const Moment&, const RecordsLost& lost) {
     partition_of(cluster().at(lost.partition)).has_lost = true;
+    if (lost.partition.topic != kMetadataTopic) return;
+    for (const auto& [name, topic] : settings().topics) forget(name);
   }
-  // The next topic of that name has other settings.
   void on(const Moment&, const history::OperationAsked& event) {
-    if (event.what != history::OperationAsked::kDeleteTopic) return;
-    deleted_.insert(event.topic);
-    for (const PartitionState& state : cluster().partitions_of(event.topic))
-      partitions_[state] = {.state = &state};
+    if (event.what == history::OperationAsked::kDeleteTopic) forget(event.topic);
   }
 
   void on(const Moment& moment, const history::LogStartMoved& event) {
@@ -252,6 +250,12 @@ class LogLimitsChecker final : public LimitChecker {
                            settings().producer_expiration.is_reached();
     if (partition.has_timers) timed_.push_back(&state);
     return partition;
+  }
+  // The next topic of that name has other settings.
+  void forget(const std::string& topic) {
+    deleted_.insert(topic);
+    for (const PartitionState& state : cluster().partitions_of(topic))
+      partitions_[state] = {.state = &state};
   }
   Log* find(const Moment& moment, const auto& event) {
     if (timed_.empty()) return nullptr;

@@ -6,6 +6,7 @@
 #include "scenarios/harness/judge/bounds.h"
 #include "scenarios/harness/programs/broker_program.h"
 #include "scenarios/harness/programs/client_programs.h"
+#include "scenarios/harness/programs/topic_operations.h"
 #include "scenarios/harness/schema/config.h"
 
 namespace faultline::scenarios {
@@ -22,7 +23,10 @@ class SettingsReader {
   check::Settings read() const {
     check::Settings settings{.cluster_nodes =
                                  static_cast<int32_t>(scenario_.cluster.nodes().size())};
-    for (const Topic& topic : scenario_.topics) settings.topics[topic.name] = of_topic(topic);
+    // A client may create a topic with the brokers' defaults before the administrator does.
+    for (const Topic& topic : scenario_.topics)
+      if (!is_made_later(scenario_, topic.name) || !is_on("auto.create.topics.enable"))
+        settings.topics[topic.name] = of_topic(topic);
     for (int32_t node = settings.cluster_nodes; const Client& client : scenario_.clients)
       settings.clients[++node] = of_client(client);
     for (int32_t node = 0; const Broker& broker : scenario_.cluster.brokers) {
