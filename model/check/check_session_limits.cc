@@ -73,10 +73,12 @@ class SessionLimitsChecker final : public LimitChecker {
     if (client == settings().clients.end() || moment.header.node != node) return;
     const Setting& timeout = client->second.delivery_timeout;
     const Subject subject{.partition = {send.request.topic, send.request.partition}};
-    // As in Java, nothing expires while a producer waits for its id.
+    // As in Java, nothing expires while a producer waits for its id, or behind a younger batch,
+    // which only a producer without idempotence puts in front.
     const bool has_id = !client->second.may_lose_id && send.producer < acked_ns_.size() &&
                         acked_ns_[send.producer] < sent_ns;
-    if (has_id && is_late(moment, sent_ns + timeout.most, working_since(node), {}))
+    if (has_id && send.request.is_idempotent &&
+        is_late(moment, sent_ns + timeout.most, working_since(node), {}))
       report_late(moment, {subject, "send-ends", sent_ns, send.to_string() + " gets its result"},
                   timeout, {});
     // The age of a batch is that of its first record.

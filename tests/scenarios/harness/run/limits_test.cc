@@ -186,9 +186,7 @@ std::string name_of_misreading(const ::testing::TestParamInfo<Misreading>& info)
   return name;
 }
 // NOLINTNEXTLINE(readability-identifier-naming): GoogleTest looks for this name
-[[maybe_unused]] void PrintTo(const Misreading& mutant, std::ostream* out) {
-  *out << mutant.path;
-}
+[[maybe_unused]] void PrintTo(const Misreading& mutant, std::ostream* out) { *out << mutant.path; }
 
 INSTANTIATE_TEST_SUITE_P(Logs, Misreadings, ::testing::ValuesIn(misreadings_of_logs()),
                          name_of_misreading);
