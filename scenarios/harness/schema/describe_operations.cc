@@ -105,8 +105,8 @@ void describe_targets(Visitor& v, Operation& operation) {
              .applies_to = "delete-records and reset-offsets"},
             operation.offset, {-1, INT64_MAX});
   v.boolean({.name = "unclean",
-             .doc = "Whether any live replica may become the leader of a partition that has none, "
-                    "even if committed records are lost (--election-type unclean).",
+             .doc = "Whether any live replica may lead a partition without a leader, even if "
+                    "committed records are lost.",
              .applies = operation.kind == kElectLeaders,
              .applies_to = "elect-leaders",
              .is_default = !operation.is_unclean},
