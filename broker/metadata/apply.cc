@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "broker/base/assert.h"
+#include "broker/metadata/directory_id.h"
 #include "broker/metadata/image.h"
 
 namespace faultline::metadata {
@@ -248,10 +249,8 @@ Uuid PartitionImage::directory_on(int32_t broker) const {
 }
 
 bool BrokerImage::has_directory(const Uuid& directory) const {
-  const Uuid lost = Uuid::from_words(0, 1);
-  const Uuid migrating = Uuid::from_words(0, 2);  // assigned before Kafka 3.7
-  if (directory.is_zero() || directory == migrating) return true;
-  if (directory == lost) return false;
+  if (directory == kMigratingDirectory || directory == kUnassignedDirectory) return true;
+  if (directory == kLostDirectory) return false;
   return log_dirs.empty() || std::ranges::find(log_dirs, directory) != log_dirs.end();
 }
 

@@ -153,9 +153,11 @@ epochs::LogView MetadataQuorum::view() {
   // The last record covered by a snapshot has an epoch, too.
   const Offset start = log_.log_start_offset();
   if (start > 0) epochs_.assign(snapshots_.epoch_before(start), start - 1);
-  for (const epochs::EpochStart& entry : log_.leader_epochs().entries())
-    epochs_.assign(entry.epoch, entry.start_offset);
   const Offset end = log_.log_end_offset();
+  // The checkpoint of epochs has no checksum, and in an empty log no batch confirms it.
+  if (start < end)
+    for (const epochs::EpochStart& entry : log_.leader_epochs().entries())
+      epochs_.assign(entry.epoch, entry.start_offset);
   return {log_.log_start_offset(), end, std::min(log_.recovery_point(), end), epochs_};
 }
 

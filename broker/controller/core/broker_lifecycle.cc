@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "broker/controller/core/replica_directories.h"
+#include "broker/metadata/directory_id.h"
 
 namespace faultline::controller {
 namespace {
@@ -23,10 +24,22 @@ struct Move {
   int32_t arrives = kNoLeader;   // may lead again
   bool is_unclean = false;       // the leaving broker may have lost records
   std::vector<Uuid> log_dirs{};  // with which it registers again
+  bool has_new_disk = false;
 };
 
 bool has(const std::vector<int32_t>& set, int32_t id) {
   return std::ranges::find(set, id) != set.end();
+}
+
+// Returns whether the partition would wait for a disk of its last leader that has been replaced.
+bool loses_last_copy(const PartitionImage& partition, const Move& move) {
+  const bool was_last =
+      partition.leader == move.leaves ||
+      (partition.leader == kNoLeader &&
+       (has(partition.isr, move.leaves) || has(partition.last_known_eligible, move.leaves)));
+  const BrokerImage returning{.log_dirs = move.log_dirs};
+  return move.has_new_disk && was_last &&
+         !returning.has_directory(partition.directory_on(move.leaves));
 }
 
 bool is_touched(const PartitionImage& partition, const Move& move) {
@@ -45,15 +58,14 @@ void change_partitions(const MetadataImage& image, const Move& move,
   std::ranges::sort(active);
   for (const auto& [name, topic] : image.topics) {
     for (const auto& [index, partition] : topic.partitions) {
-      if (!is_touched(partition, move)) continue;
+      const bool is_lost = loses_last_copy(partition, move);
+      if (!is_lost && !is_touched(partition, move)) continue;
       Election election = election_of(image, topic, partition, settings);
       std::erase(election.isr, move.leaves);
       if (move.is_unclean) election.unclean = {move.leaves};
-      // The image still lacks a directory that went offline before the restart, and is back now.
-      if (std::ranges::count(move.log_dirs, partition.directory_on(move.leaves)) > 0) {
-        std::erase(election.without_copy, move.leaves);
-        std::erase(election.unplaced, move.leaves);
-      }
+      for (size_t i = 0; is_lost && i < election.plan->directories.size(); ++i)
+        if (election.plan->replicas[i] == move.leaves)
+          election.plan->directories[i] = metadata::kLostDirectory;
       change_partition(topic, index, election, active, rules, records);
     }
   }
@@ -208,10 +220,15 @@ RegisterBrokerDecision decide_register_broker(const wire::BrokerRegistrationRequ
       decision.response.error_code = KafkaError::kDuplicateBrokerRegistration;
       return decision;
     }
-    const Move move{.leaves = request.broker_id,
-                    .arrives = kNoLeader,
-                    .is_unclean = !was_clean,
-                    .log_dirs = record.log_dirs};
+    const auto is_new = [&](const Uuid& id) {
+      return known != nullptr && !known->has_directory(id);
+    };
+    const Move move{
+        .leaves = request.broker_id,
+        .arrives = kNoLeader,
+        .is_unclean = !was_clean,
+        .log_dirs = record.log_dirs,
+        .has_new_disk = rules.lead_only_with_copy && std::ranges::any_of(record.log_dirs, is_new)};
     change_partitions(image, move, settings, rules, decision.records);
     record.broker_epoch = next_offset + static_cast<Offset>(decision.records.size());
   }

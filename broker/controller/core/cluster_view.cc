@@ -6,6 +6,7 @@
 #include <string>
 
 #include "broker/metadata/config_defs.h"
+#include "broker/metadata/directory_id.h"
 #include "broker/metadata/min_isr.h"
 #include "broker/metadata/refused_configs.h"
 
@@ -43,7 +44,7 @@ bool has_unclean_elections(const metadata::MetadataImage& image, const std::stri
       def, config_of(def, image, topic, settings.has_unclean_elections ? "true" : "false"));
 }
 
-// Sets Election::without_copy, unplaced and unregistered.
+// Sets Election::without_copy, offline, unplaced and unregistered.
 void find_gone(const metadata::MetadataImage& image, const ReplicaPlan& plan, Election& election) {
   std::vector<int32_t>& gone = election.without_copy;
   bool is_any_left = false;
@@ -56,6 +57,9 @@ void find_gone(const metadata::MetadataImage& image, const ReplicaPlan& plan, El
       is_any_left = true;
     else
       gone.push_back(plan.replicas[i]);
+    if (std::ranges::count(gone, plan.replicas[i]) > 0 &&
+        plan.directories[i] != metadata::kLostDirectory)
+      election.offline.push_back(plan.replicas[i]);
   }
   for (const int32_t id : gone)
     if (image.brokers.at(id).is_fenced) election.unplaced.push_back(id);

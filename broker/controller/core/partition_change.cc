@@ -119,11 +119,12 @@ class Change {
     copies = without(std::move(copies), without_copy_);
     const bool has_last_copy = is_known && contains(copies, last.front());
     if (has_last_copy && is_active(last.front())) return last.front();
-    // If the last leader has no copy any more, and all other replicas are up, there is nothing to
+    // If the last leader's disk was replaced, and all other replicas are up, there is nothing to
     // wait for.
     const bool are_all_here = std::ranges::all_of(without(copies, election_.unregistered),
                                                   [this](int32_t id) { return is_active(id); });
-    const bool is_last_gone = is_known && !has_last_copy && are_all_here;
+    const bool is_last_gone =
+        is_known && !has_last_copy && are_all_here && !contains(election_.offline, last.front());
     if (election_.kind == ElectionKind::kUnclean || is_last_gone)
       for (const int32_t id : copies)
         if (is_active(id)) return id;

@@ -42,6 +42,7 @@ struct Election {
   // Replicas that lost their copy with their disk, while others still have one. They must not lead:
   // the others would truncate their logs to nothing.
   std::vector<int32_t> without_copy;
+  std::vector<int32_t> offline;       // those of them whose disk may return
   std::vector<int32_t> unplaced;      // returning replicas whose directory in the metadata is gone
   std::vector<int32_t> unregistered;  // may return with a copy, but are not waited for
   int32_t min_isr = 1;                // min.insync.replicas, at most the number of replicas

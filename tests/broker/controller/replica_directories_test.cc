@@ -103,13 +103,37 @@ TEST_F(TwoDisks, the_last_leader_is_awaited_if_it_registers_with_its_disk_again)
   EXPECT_EQ(partition(1).leader, -1) << "broker 2 lacks committed records";
 }
 
+TEST_F(TwoDisks, the_last_leader_is_awaited_until_its_failed_disk_is_replaced) {
+  image.topics["t"].partitions[1].isr = {1};
+  lose(2);
+  for (const bool is_replaced : {false, true}) {
+    take(decide_fence_broker(1, image, {}, {}));
+    wire::BrokerRegistrationRequest request;
+    request.broker_id = 1;
+    request.incarnation_id = Uuid::from_words(9, is_replaced ? 8 : 9);
+    request.log_dirs = {disk(1)};
+    if (is_replaced) request.log_dirs.push_back(disk(4));
+    request.features.push_back({"eligible.leader.replicas.version", 0, 1});
+    const RegisterBrokerDecision decision =
+        decide_register_broker(request, image, 10, false, {}, {});
+    take(decision.records);
+    wire::BrokerHeartbeatRequest heartbeat;
+    heartbeat.broker_id = 1;
+    heartbeat.broker_epoch = decision.response.broker_epoch;
+    heartbeat.current_metadata_offset = 100;
+    take(decide_heartbeat(heartbeat, image, 0, -1, {}, {}).records);
+    ASSERT_FALSE(image.brokers[1].is_fenced);
+    EXPECT_EQ(partition(1).leader, is_replaced ? 2 : -1);
+  }
+}
+
 TEST_F(TwoDisks, only_directories_that_are_known_to_be_lost_are_offline) {
   const metadata::BrokerImage& broker = image.brokers[1];
   EXPECT_TRUE(broker.has_directory(disk(1)));
   EXPECT_FALSE(broker.has_directory(disk(9)));
-  EXPECT_TRUE(broker.has_directory(Uuid())) << "not assigned";
-  EXPECT_FALSE(broker.has_directory(Uuid::from_words(0, 1))) << "lost";
-  EXPECT_TRUE(broker.has_directory(Uuid::from_words(0, 2))) << "assigned by Kafka 3.6 or older";
+  EXPECT_TRUE(broker.has_directory(Uuid())) << "assigned by Kafka 3.6 or older";
+  EXPECT_TRUE(broker.has_directory(Uuid::from_words(0, 1))) << "not assigned";
+  EXPECT_FALSE(broker.has_directory(Uuid::from_words(0, 2))) << "lost";
 }
 
 TEST_F(TwoDisks, a_broker_reports_where_it_has_put_a_replica) {
