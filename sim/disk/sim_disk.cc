@@ -10,6 +10,13 @@
 #include "broker/base/hash.h"
 
 namespace faultline::sim {
+
+// An operation that outlasts the fault does the rest of its work at the usual speed.
+static Duration slowed(Duration latency, int64_t factor, DiskFaults& faults, Instant now) {
+  if (factor == 1) return latency;
+  const Instant until = faults.find_active(DiskFaultKind::kSlow, "", now)->until;
+  return latency + std::min(latency, (until - now) / factor) * (factor - 1);
+}
 namespace {
 
 constexpr uint64_t kDiskStream = stream_id("disk");
@@ -46,7 +53,8 @@ class SimDisk::SimFile final : public File {
     }
     const Instant fetched = disk_.device_.transfer(missed, disk_.processor_.local_time());
     const Duration latency =
-        disk_.latency_of(request, disk_.speed_.read) * disk_.meet_slowdown(missed);
+        slowed(disk_.latency_of(request, disk_.speed_.read), disk_.meet_slowdown(missed),
+               disk_.core_.faults(), disk_.kernel_.now());
     disk_.kernel_.schedule(
         request, fetched + latency + time_for(range.size(), disk_.speed_.memory_bytes_per_second));
   }
@@ -183,7 +191,8 @@ Instant SimDisk::end_of_write(uint64_t file, ByteRange range, Duration latency) 
 }
 
 Instant SimDisk::end_of_sync(uint64_t file, uint64_t pending_bytes, Duration latency) {
-  return device_.sync(file, pending_bytes, processor_.local_time()) + latency * meet_slowdown(0);
+  const Instant written = device_.sync(file, pending_bytes, processor_.local_time());
+  return written + slowed(latency, meet_slowdown(0), core_.faults(), kernel_.now());
 }
 
 void SimDisk::submit(OpenFile& op) {

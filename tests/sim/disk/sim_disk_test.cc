@@ -174,6 +174,18 @@ TEST_F(SimDiskTest, ASlowDiskTakesThatManyTimesAsLong) {
   EXPECT_EQ(disk_.effects(1).hits, 1u);
 }
 
+TEST_F(SimDiskTest, AnOperationThatOutlastsASlowdownEndsAtTheUsualSpeed) {
+  run(write_file(&disk_, "a", "abc"));
+  const Instant begin = kernel_.now();
+  DiskFaultSpec slow{.id = 1, .kind = DiskFaultKind::kSlow, .amount = 1000};
+  slow.until = begin + milliseconds(100);
+  disk_.inject(slow);
+  Outcome outcome;
+  run(sync_file(&disk_, &kernel_, "a", &outcome));
+  EXPECT_GT((outcome.at - begin).to_ms(), 100);
+  EXPECT_LT((outcome.at - begin).to_ms(), 250);
+}
+
 TEST_F(SimDiskTest, AKilledProcessLeavesItsPageCacheAndAnyPartOfItsWrite) {
   std::vector<int> counts(3);
   for (int round = 0; round < 60; ++round) {

@@ -9,5 +9,5 @@ clients:
   - {id: late, type: producer, topic: orders, rate: 20/s, start: 12s, stop: 18s}
 faults:
   timeline:
-    - {at: 11500ms, kind: disk_slow, node: b1, factor: 220, for: 2s}
+    - {at: 11500ms, kind: disk_slow, node: b1, factor: 220, for: 5s}
 until: {time: 20s, settle: 10s}
