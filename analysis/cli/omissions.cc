@@ -54,6 +54,10 @@ void Omissions::on_event(const sim::EventView& event) {
   if (event.header.kind == history::OperationMissed::kType.id)
     with_payload<history::OperationMissed>(
         event.contents(), [&](const auto& missed) { operations_.push_back(missed.operation); });
+  if (event.header.kind == history::OperationRejected::kType.id)
+    with_payload<history::OperationRejected>(event.contents(), [&](const auto& rejected) {
+      rejections_[rejected.operation] = rejected.error;
+    });
   if (event.header.kind == history::GroupJoining::kType.id && !readers_.contains(event.header.node))
     with_payload<history::GroupJoining>(event.contents(), [&](const auto& joining) {
       members_[{event.header.node, event.header.entity}] = joining.group;
@@ -96,9 +100,11 @@ std::map<std::string, std::vector<std::string>> Omissions::unread() const {
 
 std::string Omissions::text(const Console& console) const {
   std::string text;
-  for (const std::string& operation : operations_)
-    text += fmt::format("  missed    {}\n",
-                        wrapped("the cluster never carried out " + operation, console.columns, 12));
+  for (const std::string& operation : operations_) {
+    std::string sentence = "the cluster never carried out " + operation;
+    if (rejections_.contains(operation)) sentence += " (" + rejections_.at(operation) + ")";
+    text += fmt::format("  missed    {}\n", wrapped(sentence, console.columns, 12));
+  }
   const auto groups = unread();
   for (const auto& [group, partitions] : groups | std::views::take(kPartitionsShown))
     text += fmt::format("  unread    {}\n", wrapped(fmt::format("{} never read a record of {}",

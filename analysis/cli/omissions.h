@@ -46,7 +46,8 @@ class Omissions final : public sim::EventObserver {
   std::map<std::pair<int32_t, uint64_t>, std::string> members_;  // of applications, by consumer
   std::map<std::string, Group> groups_;
   IndexedMap<TopicPartition, bool> written_;
-  std::vector<std::string> operations_;  // that were missed
+  std::vector<std::string> operations_;            // that were missed
+  std::map<std::string, std::string> rejections_;  // the error, by operation
   sim::EventObserver* const next_;
 };
 

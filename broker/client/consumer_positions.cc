@@ -123,8 +123,9 @@ int64_t Consumer::reset_timestamp() const {
   if (config_.auto_offset_reset == OffsetReset::kNone)
     co_return fail(ErrorCode::kOutOfRange, without.front().to_string() + " has no position");
   FoundOffsets found;
+  const int64_t timestamp = reset_timestamp();
   const Result<void> asked =
-      co_await ask_offsets(parts.front().leader, std::move(without), reset_timestamp(), &found);
+      co_await ask_offsets(parts.front().leader, std::move(without), timestamp, &found);
   for (const Asked& part : parts) {
     const auto offset = found.offsets.find(part.id);
     Assigned* const assigned = still_wanted(part);
@@ -134,6 +135,8 @@ int64_t Consumer::reset_timestamp() const {
     } else {
       // No record is recent enough. As in Kafka, the next attempt is made after the timeout.
       assigned->not_before = env_.clock.now() + config_.connection.request_timeout;
+      emit(env_.probe, number_,
+           history::OffsetFound{part.id.topic, part.id.partition, timestamp, -1});
     }
   }
   co_return asked;

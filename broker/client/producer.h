@@ -172,6 +172,7 @@ class Producer {
   std::map<std::string, Lookup> lookups_;  // by topic
   Notifier turn_passed_;
   ProducerIdentity identity_;
+  bool has_used_up_id_ = false;
   wire::Codecs codecs_;
   int64_t last_send_id_ = 0;
   size_t unanswered_ = 0;

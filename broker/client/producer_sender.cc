@@ -10,6 +10,7 @@
 #include "broker/client/bootstrap.h"
 #include "broker/client/by_leader.h"
 #include "broker/client/producer.h"
+#include "broker/history/transactions.h"
 #include "broker/wire/messages/init_producer_id.h"
 #include "broker/wire/messages/produce.h"
 #include "broker/wire/record.h"
@@ -273,7 +274,8 @@ void Producer::raise_epochs() {
     }
     partition.core.on_new_epoch();
     if (identity_.epoch == INT16_MAX) {
-      identity_ = {};  // used up: get a new producer id
+      identity_ = {};
+      has_used_up_id_ = true;
     } else if (identity_.id >= 0) {
       ++identity_.epoch;
     }
@@ -293,6 +295,8 @@ Task<Result<void>> Producer::obtain_producer_id() {
     co_return fail(ErrorCode::kIo, std::string(wire::to_string(response->error_code)));
   identity_ = {response->producer_id, response->producer_epoch};
   if (config_.counter_room > 0) identity_.epoch = INT16_MAX - 1;
+  if (has_used_up_id_)
+    emit(env_.probe, number_, history::IdentityGiven{"", identity_.id, identity_.epoch});
   co_return Result<void>{};
 }
 

@@ -5,6 +5,7 @@
 #include "broker/groups/group_coordinator.h"
 #include "broker/groups/offset_expiry.h"
 #include "broker/history/commits.h"
+#include "broker/history/groups.h"
 #include "broker/history/log.h"
 
 namespace faultline::groups {
@@ -190,9 +191,7 @@ void GroupCoordinator::expire_offsets() {
           for (const consumer::Record& record : consumer::tombstones(*group.consumer))
             to_write.records.push_back(consumer_record(record));
         if (!group.consumer) to_write.records.push_back(group_record(name, std::nullopt));
-        // Without a topic, the event says that the group itself is about to be deleted.
-        emit(env_.probe, 0,
-             history::OffsetExpired{name, "", -1, -1, config_.offsets_retention.to_ms()});
+        emit(env_.probe, 0, history::GroupExpired{name});
         gone.push_back(name);
       }
       if (!to_write.records.empty()) write(name, std::move(to_write));

@@ -77,6 +77,7 @@ template struct Codec<history::GroupAssigned>;
 template struct Codec<history::GroupRevoked>;
 template struct Codec<history::GroupRefused>;
 template struct Codec<history::GroupDeleting>;
+template struct Codec<history::GroupExpired>;
 template struct Codec<history::GroupForgotten>;
 template struct Codec<history::CommitSent>;
 template struct Codec<history::CommitAnswered>;

@@ -166,6 +166,15 @@ struct GroupDeleting {
   }
 };
 
+// Emitted by the coordinator: the group has neither members nor offsets, and is about to be
+// deleted.
+struct GroupExpired {
+  static constexpr MessageSpec kSpec = event_spec("group.expired");
+  static constexpr EventType kType = event_type<GroupExpired>(0x123e, kSpec);
+  std::string group;
+  void wire(auto& a) { a.field("group", group); }
+};
+
 // An administrator has deleted the group, or only its offsets for these partitions.
 struct GroupForgotten {
   static constexpr MessageSpec kSpec = event_spec("group.forgotten");

@@ -75,7 +75,6 @@ class CoordinatorLimitsChecker final : public LimitChecker {
     for (auto& [name, group] : groups_) group.has_offsets = false;
   }
   void on(const Moment&, const history::OffsetExpired& event) {
-    if (event.topic.empty()) return;
     note_check();
     groups_[event.group].has_offsets = false;
   }

@@ -69,9 +69,10 @@ class SkippingChecker final : public PropertyChecker {
   void on(const Moment& moment, const history::FetchSent& event) {
     const auto group = group_of_.find(reader_of(moment));
     if (group == group_of_.end()) return;
+    const bool has_fetched = next_.contains({reader_of(moment), partition_of(event)});
     Offset& next = next_[{reader_of(moment), partition_of(event)}];
     Offset& end = read_end_[{group->second, partition_of(event)}];
-    if (next > 0 && event.offset > next && next >= end) end = event.offset;
+    if (has_fetched && event.offset > next && next >= end) end = event.offset;
     next = event.offset;
   }
   void on(const Moment& moment, const history::PassedOver& event) {

@@ -103,8 +103,8 @@ class OwnershipChecker final : public PropertyChecker {
     for (auto& [group, members] : groups_) forget_generations(members);
   }
   // An empty group may be deleted, and the next one of its name restarts the generations.
-  void on(const Moment&, const history::OffsetExpired& event) {
-    if (event.topic.empty()) forget_generations(groups_[event.group]);
+  void on(const Moment&, const history::GroupExpired& event) {
+    forget_generations(groups_[event.group]);
   }
   void on(const Moment&, const history::GroupForgotten& event) {
     if (event.partitions.empty()) forget_generations(groups_[event.group]);

@@ -136,6 +136,9 @@ class CommitsChecker final : public PropertyChecker {
         finding_in_group(moment, place, "committed-offset-retained",
                          fmt::format("offset {} was deleted after {} ms", event.offset, age_ms)));
   }
+  void on(const Moment&, const history::GroupExpired& event) {
+    newest_generation_.erase(event.group);
+  }
   // A deletion counts as a commit of "no offset".
   void on(const Moment& moment, const history::GroupDeleting& event) {
     deleting_[event.group] = moment.place;

@@ -201,6 +201,14 @@ class ProgressChecker final : public MembersChecker {
     if (member != nullptr)
       reach(moment, {member->group, {event.topic, event.partition}}, event.offset);
   }
+  // With auto.offset.reset=by_duration, a member skips all records if none is recent enough.
+  void on(const Moment& moment, const history::OffsetFound& event) {
+    const Members::Member* member = members().find(moment);
+    const auto acked = acked_.find(partition_of(event));
+    if (member == nullptr || event.offset >= 0 || acked == acked_.end()) return;
+    Offset& reached = reached_[{member->group, acked->first}];
+    reached = std::max(reached, acked->second.back().end);
+  }
   void on(const Moment& moment, const history::Polled& event) {
     const Members::Member* member = members().find(moment);
     if (member == nullptr || event.records.empty()) return;

@@ -55,6 +55,7 @@ class LivenessChecker final : public PropertyChecker {
 
   void on(const Moment& moment, const SendResolved& resolved) {
     const Send& send = resolved.send;
+    if (is_demanded(send)) doomed_.insert(send.invoked.header.node);
     if (!is_tail_) return;
     Line& line = lines_[send.log];
     const auto found = std::ranges::find(line.waiting, &send);
@@ -78,6 +79,9 @@ class LivenessChecker final : public PropertyChecker {
   }
   void on(const Moment& moment, const history::WorkBegan& work) {
     work_ns_[moment.header.node] = work.duration_ns;
+  }
+  void on(const Moment& moment, const history::TransactionBegun&) {
+    doomed_.erase(moment.header.node);
   }
   void on(const Moment& moment, const history::TransactionEnding&) { ask(moment); }
   void on(const Moment& moment, const history::TransactionEnded&) { answer(moment); }
@@ -295,12 +299,17 @@ class LivenessChecker final : public PropertyChecker {
            work_ns_.at(node) > timeout->second;
   }
 
+  bool is_demanded(const Send& send) const {
+    return !send.error.empty() &&
+           std::ranges::any_of(bounds().demanded_errors,
+                               [&](const std::string& each) { return send.error.contains(each); });
+  }
+
   void judge(const Moment& moment, const Line& line, const Send& send) {
     if (is_excused(moment, *line.log)) return;
-    const auto is_its_error = [&](const std::string& each) { return send.error.contains(each); };
-    if (excuses("error-demanded", std::ranges::any_of(bounds().demanded_errors, is_its_error)))
-      return;
-    if (excuses("error-demanded", has_overworked(send))) return;
+    const bool is_doomed =
+        send.error == "the transaction is aborted" && doomed_.contains(send.invoked.header.node);
+    if (excuses("error-demanded", is_demanded(send) || is_doomed || has_overworked(send))) return;
     if (send.outcome == SendOutcome::kFailed && excuses("rival-producer", has_rivals(send))) return;
     const auto is_forgotten = [&](const auto& id) {
       return id.second.contains(send.invoked.header.node) &&
@@ -345,6 +354,7 @@ class LivenessChecker final : public PropertyChecker {
   int64_t next_look_ns_ = INT64_MAX;
   std::set<int32_t> unreadable_;  // nodes whose disk has sectors that cannot be read
   std::set<int32_t> stopped_;     // nodes whose process ended by itself after the faults
+  std::set<int32_t> doomed_;      // nodes whose transaction has met a demanded error
   std::map<std::string, std::set<int32_t>> sharers_;  // nodes, by transactional.id
   std::set<TopicPartition> excused_;
   IndexedMap<TopicPartition, const PartitionHistory*> acked_;

@@ -28,6 +28,10 @@ class OrderChecker final : public SequenceChecker {
     const auto& [log, reader, claim] = read;
     compare(moment, log, claim, reader.number);
   }
+  // A producer without transactions reports only the ids after its first.
+  void on(const Moment& moment, const history::IdentityGiven& event) {
+    if (event.id.empty()) replaced_ns_[moment.header.node] = moment.header.time_ns;
+  }
 
  private:
   // The record with the highest offset that one watcher has seen of one producer in one partition.
@@ -64,7 +68,7 @@ class OrderChecker final : public SequenceChecker {
             .observed = fmt::format("it is at offset {}", claim.offset),
             .events = {farthest.event, moment.header.id},
             .compared_with = {farthest.offset}};
-        if (is_promised &&
+        if (is_promised && !excuses("producer-id-replaced", may_have_old_id(send)) &&
             !excuses_forgetting(log.name(), std::min(claim.offset, farthest.offset))) {
           violated(std::move(finding));
         } else {
@@ -91,6 +95,12 @@ class OrderChecker final : public SequenceChecker {
     return claim.offset > first.offset;
   }
 
+  bool may_have_old_id(const Send& send) const {
+    const auto replaced = replaced_ns_.find(send.invoked.header.node);
+    return send.outcome == SendOutcome::kUnknown && replaced != replaced_ns_.end() &&
+           send.invoked.header.time_ns < replaced->second;
+  }
+
   struct Copy {
     Offset offset = -1;
     uint32_t incarnation = 0;
@@ -98,6 +108,7 @@ class OrderChecker final : public SequenceChecker {
 
   ByPartition<std::map<Key, Farthest>> farthest_;
   std::map<std::pair<uint32_t, int64_t>, Copy> first_copies_;  // by producer and send id
+  std::map<int32_t, int64_t> replaced_ns_;  // by node: when its producer last got another id
 };
 
 }  // namespace

@@ -77,10 +77,11 @@ void ElectionChecks::on(const Moment& moment, const history::FaultHealed& event)
   look(moment.header.time_ns);
 }
 
-bool ElectionChecks::can_talk(const Group& group) const {
-  const auto has = [&group](int32_t node) {
+bool ElectionChecks::can_talk(const Group& group, int32_t outsider) const {
+  const auto is_member = [&group](int32_t node) {
     return std::ranges::find(group.members, node) != group.members.end();
   };
+  const auto has = [&](int32_t node) { return is_member(node) || node == outsider; };
   for (const int32_t node : group.members) {
     const Controller& controller = controllers_.at(node);
     if (!controller.is_up || !controller.votes) return false;
@@ -88,7 +89,8 @@ bool ElectionChecks::can_talk(const Group& group) const {
   for (const uint32_t fault : active_) {
     const auto found = std::ranges::find(facts_.disturbances, fault, &Disturbance::fault);
     if (found == facts_.disturbances.end()) return false;  // not in the plan
-    if (std::ranges::any_of(found->nodes, has)) return false;
+    for (const int32_t node : found->nodes)
+      if (found->is_of_disk ? is_member(node) : has(node)) return false;
     for (const auto& [one, other] : found->links)
       if (has(one) && has(other)) return false;
   }
@@ -97,7 +99,7 @@ bool ElectionChecks::can_talk(const Group& group) const {
 
 bool ElectionChecks::is_led(const Group& group) const {
   const int32_t leader = controllers_.at(group.members.front()).leader;
-  if (std::ranges::find(group.members, leader) == group.members.end()) return false;
+  if (!controllers_.contains(leader) || !can_talk(group, leader)) return false;
   const int32_t epoch = controllers_.at(leader).epoch;
   return controllers_.at(leader).role == "leader" &&
          std::ranges::all_of(group.members, [&](int32_t node) {
@@ -110,7 +112,7 @@ void ElectionChecks::look(int64_t now_ns) {
   next_late_ns_ = INT64_MAX;
   bool has_leader = false;
   for (Group& group : groups_) {
-    const bool is_led_now = can_talk(group) && is_led(group);
+    const bool is_led_now = is_led(group);
     if (!is_led_now) group.led_since_ns = -1;
     if (is_led_now && group.led_since_ns < 0) group.led_since_ns = now_ns;
     has_leader |= is_led_now;

@@ -58,8 +58,9 @@ class ElectionChecks final : public PropertyChecker {
   };
 
   void go_down(const Moment& moment);
-  bool can_talk(const Group& group) const;
-  // Returns whether all members follow a leader that is one of them.
+  // `outsider`: a further node, which may have a faulty disk.
+  bool can_talk(const Group& group, int32_t outsider = -1) const;
+  // Returns whether all members follow a leader that can talk to them.
   bool is_led(const Group& group) const;
   void look(int64_t now_ns);
   void judge_late(const Moment& moment);

@@ -45,7 +45,8 @@ void PartitionEvents::on(const Moment& moment, const history::PartitionDecided& 
   if (!has_unclean_elections_ || !bus_.bounds().may_be_unclean(event.topic)) return;
   const bool is_other = event.leader != bus_.cluster().at(event).leader().node;
   partitions_.at(event.topic, event.partition)
-      .on_election(event.is_unclean, is_other ? moment.header.id : 0);
+      .on_election(event.is_unclean, is_other ? moment.header.id : 0,
+                   bus_.bounds().unclean_on_request.contains(event.topic));
 }
 
 }  // namespace faultline::check

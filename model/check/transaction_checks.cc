@@ -187,11 +187,15 @@ void TransactionChecks::on(const Moment& moment, const history::LogTransaction& 
 // a part of a transaction.
 void TransactionChecks::on(const Moment& moment, const history::PositionReset& event) {
   const TopicPartition id = partition_of(event);
-  if (event.reason == "auto.offset.reset") resets_[{moment.header.node, id}] = event.offset;
-  if (event.reason != "auto.offset.reset" || !careful_.contains(reader_of(moment)) ||
-      losses_.contains(id) || deleted_.contains(id.topic) || event.offset == 0)
-    return;
+  if (event.reason != "auto.offset.reset") return;
+  resets_[{moment.header.node, id}] = event.offset;
   const auto start = starts_.find(id);
+  // As in Kafka, a new leader may still have records that the old one had deleted.
+  if (start != starts_.end() && event.offset < start->second)
+    rewound_[{groups_[moment.header.node], id}] = start->second;
+  if (!careful_.contains(reader_of(moment)) || losses_.contains(id) ||
+      deleted_.contains(id.topic) || event.offset == 0)
+    return;
   if (start != starts_.end() && event.offset <= start->second) return;
   aborted_.count_check();
   for (const auto& [partition, open] : logs_.open_at_leaders()) {
@@ -339,7 +343,9 @@ void TransactionChecks::judge_sources(const Moment& moment) {
       if (offset > done) break;
       once_.count_check();
       if (made.count == 1 || (made.count == 0 && made.may_be_there)) continue;
-      if (once_.excuses("position-chosen", made.count == 0 && offset < starts[source])) continue;
+      if (once_.excuses("position-chosen", made.count == 0 && offset < starts[source]) ||
+          once_.excuses("deletion-undone", made.count > 1 && offset < rewound_[source]))
+        continue;
       Finding finding =
           finding_at(moment, {.partition = source.second, .from = offset, .end = offset + 1},
                      "input-counts-once", "it has one committed result",

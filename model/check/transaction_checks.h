@@ -123,7 +123,8 @@ class TransactionChecks final : public Checker {
   std::map<TopicPartition, ReadOffsets> read_;                    // by careful readers
   std::map<int32_t, std::string> groups_;                         // the latest, by node
   std::map<std::pair<int32_t, TopicPartition>, Offset> resets_;   // by auto.offset.reset, by node
-  std::set<Place> jumped_;                                   // without a partition: the whole group
+  std::map<Place, Offset> rewound_;  // a reset has found records below this offset again
+  std::set<Place> jumped_;           // without a partition: the whole group
   std::map<std::pair<ClientKey, int64_t>, uint64_t> sends_;  // unanswered sends; their digests
   std::map<TopicPartition, Offset> starts_;                  // log starts that have moved
   std::set<std::string> deleted_;                            // topics

@@ -71,6 +71,7 @@ struct Bounds {
   std::map<std::string, Retention> retentions{};  // by topic
   // If only some topics permit unclean elections: these.
   std::set<std::string> unclean_topics{};
+  std::set<std::string> unclean_on_request{};  // those that no setting permits them for
 
   bool may_be_unclean(const std::string& topic) const {
     return unclean_topics.empty() || unclean_topics.contains(topic);

@@ -22,9 +22,22 @@ struct EventBus::Decoders {
   }
 };
 
+// A controller that was stalled may report a decision after its successor has made later ones.
+static bool is_outdated(const ClusterState& cluster, const sim::EventView& event) {
+  bool is_older = false;
+  if (event.header.node != cluster.controller().node)
+    deliver<EventTypes<history::PartitionDecided>>(event, [&](const auto& decided) {
+      is_older = decided.partition_epoch < cluster.at(decided).decided.partition_epoch &&
+                 cluster.at(std::string(kMetadataTopic), 0).term_of(event.header.node).since_ns <
+                     cluster.controller().since_ns;
+    });
+  return is_older;
+}
+
 bool EventBus::publish(const Moment& moment, const sim::EventView& event) {
   static constexpr auto kDecoders = Decoders::make_table(RecordedEvents{});
   const size_t kind = event.header.kind;
+  if (kind == history::PartitionDecided::kType.id && is_outdated(cluster_, event)) return true;
   const bool is_valid = kind >= kDecoders.size() || kDecoders[kind] == nullptr ||
                         kDecoders[kind](*this, moment, event);
   cluster_.read(event);

@@ -82,7 +82,7 @@ using RecordedEvents = EventTypes<
     history::StreamDiscarded, history::RequestWritten, history::ResponseRead,
     history::ConnectionEnded, history::InputOffered, history::InputAnswered, history::ResultsListed,
     history::AddressUsed, history::RequestUnsupported, history::ProducersExpired,
-    history::GroupDeleting>;
+    history::GroupDeleting, history::GroupExpired>;
 
 // A recorded event with the state of its partition, which contains it.
 template <class Event>

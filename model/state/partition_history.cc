@@ -17,6 +17,12 @@ LossJudgement judge_loss(const LossCauses& causes, Offset offset, const Slot& sl
     return {true,
             "the disk was damaged or lost, and no other replica had a copy (replication.factor)",
             kCopiesLost, "replication.factor"};
+  if (causes.election != 0 && causes.was_requested)
+    return {true,
+            "an administrator had a leader elected from outside the ISR (elect-leaders)",
+            kUncleanElection,
+            {},
+            causes.election};
   if (causes.election != 0)
     return {true, "a leader was elected from outside the ISR (unclean.leader.election.enable=true)",
             kUncleanElection, "unclean.leader.election.enable", causes.election};
@@ -98,6 +104,7 @@ const Removal* PartitionHistory::remove(const Moment& moment, Offset from) {
   const Removal* const removed = remove_known(moment, std::max(from, slots_from_));
   // A replica may restart its log below everything that it held.
   if (from < slots_from_) start_ = end_ = slots_from_ = std::max<Offset>(0, from);
+  if (from <= end_) causes_.flushed_end = std::min(causes_.flushed_end, end_);
   return removed;
 }
 
@@ -265,6 +272,10 @@ void PartitionHistory::on_disk_damaged(const history::DiskDamaged& event) {
   if (event.why == "disk_lost" || event.why == "disk_replaced")
     causes_.damaged_from = std::min(causes_.damaged_from, start_);  // with all files
   const auto [first, last] = batches_in(event.path, event.offset, event.length);
+  // Recovery also reads deleted records whose file is still there.
+  const auto own = files_.find(event.path);
+  if (first == 0 && last == 0 && own != files_.end() && own->second < start_)
+    causes_.damaged_from = std::min(causes_.damaged_from, start_);
   if (first == last) return;
   // Recovery ends the log after the previous batch, also if compaction has left a gap there.
   const Offset base = batches_[first].batch.base_offset;

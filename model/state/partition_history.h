@@ -57,7 +57,8 @@ struct LossCauses {
   bool disks_lost = false;          // each of them together with its disk
   bool was_alone = false;  // min.insync.replicas is 1, and an intact replica was out of sync
   int32_t replicas = 1;
-  EventId election = 0;  // the unclean one, if it chose another node than the last leader
+  EventId election = 0;        // the unclean one, if it chose another node than the last leader
+  bool was_requested = false;  // that election, by an administrator
 };
 
 struct StoredBatch {
@@ -108,7 +109,8 @@ class PartitionHistory {
   // An ack by a former leader that does not know of its successor. The end of its log is its own.
   void on_late_ack(const Moment& moment, const history::BrokerAcked& event);
   void on_client_acked(const Moment& moment, Offset offset);
-  void on_election(bool is_unclean, EventId of_other_node) {
+  void on_election(bool is_unclean, EventId of_other_node, bool was_requested) {
+    causes_.was_requested = was_requested;
     causes_.unclean_election = is_unclean;
     causes_.election = is_unclean ? of_other_node : 0;
   }

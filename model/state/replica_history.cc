@@ -165,7 +165,13 @@ void ReplicaHistory::commit(int32_t node, Offset end) {
 }
 
 bool ReplicaHistory::give_up_beyond(int32_t leader) {
-  if (has_all_committed(leader)) return false;
+  // Another replica may have deleted records that the leader lacks. It reuses their offsets.
+  if (has_all_committed(leader)) {
+    if (!committed_.empty()) return false;
+    committed_end_ = std::min(committed_end_, end_of(leader));
+    committed_from_ = std::min(committed_from_, committed_end_);
+    return false;
+  }
   const Batches& log = logs_[leader];
   while (!committed_.empty()) {
     const Batch& last = committed_.back();

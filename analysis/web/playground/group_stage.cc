@@ -91,8 +91,7 @@ void GroupStage::on(const history::CommitAnswered& event) {
 }
 
 void GroupStage::on(const history::OffsetExpired& event) {
-  if (event.group == group_ && !event.topic.empty())
-    partitions_[{event.topic, event.partition}].committed = -1;
+  if (event.group == group_) partitions_[{event.topic, event.partition}].committed = -1;
 }
 
 // If records were lost, new ones reuse their offsets.

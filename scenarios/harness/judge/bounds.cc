@@ -183,9 +183,6 @@ std::vector<std::string> demanded_errors(const Scenario& scenario) {
                  skew_ms > least("message.timestamp.after.max.ms"),
              "INVALID_TIMESTAMP");
     }
-  demand(errors.contains("INVALID_RECORD") || errors.contains("INVALID_TIMESTAMP") ||
-             errors.contains("MESSAGE_TOO_LARGE"),
-         "the transaction is aborted");
   return {errors.begin(), errors.end()};
 }
 
@@ -244,6 +241,7 @@ check::Bounds bounds_of(const Scenario& scenario) {
                                        topic_integers(scenario, topic, "retention.bytes")};
   }
   bounds.unclean_topics = unclean_topics(scenario);
+  bounds.unclean_on_request = unclean_on_request(scenario);
   return bounds;
 }
 

@@ -146,17 +146,30 @@ static bool permits_unclean(const ConfigValues& values) {
   return found != values.end() && found->second == "true";
 }
 
-std::set<std::string> unclean_topics(const Scenario& scenario) {
+static std::set<std::string> unclean_by_setting(const Scenario& scenario) {
   std::set<std::string> topics;
-  if (permits_unclean(scenario.cluster.config)) return topics;
   for (const Topic& topic : scenario.topics)
     if (permits_unclean(topic.config)) topics.insert(topic.name);
-  for (const Operation& operation : scenario.operations) {
+  for (const Operation& operation : scenario.operations)
     if (permits_unclean(operation.config)) topics.insert(operation.topic);
+  return topics;
+}
+
+std::set<std::string> unclean_on_request(const Scenario& scenario) {
+  std::set<std::string> topics;
+  if (permits_unclean(scenario.cluster.config)) return topics;
+  for (const Operation& operation : scenario.operations)
     if (operation.is_unclean)
       for (const TopicPartition& each : partitions_of(scenario, operation))
         topics.insert(each.topic);
-  }
+  for (const std::string& topic : unclean_by_setting(scenario)) topics.erase(topic);
+  return topics;
+}
+
+std::set<std::string> unclean_topics(const Scenario& scenario) {
+  if (permits_unclean(scenario.cluster.config)) return {};
+  std::set<std::string> topics = unclean_by_setting(scenario);
+  topics.merge(unclean_on_request(scenario));
   return topics;
 }
 

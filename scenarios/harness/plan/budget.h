@@ -43,6 +43,8 @@ std::set<NodeId> expendable_brokers(const Scenario& scenario, uint64_t seed);
 bool permits_unclean_elections(const Scenario& scenario);
 // Returns the topics that permit them; none if the brokers' default does.
 std::set<std::string> unclean_topics(const Scenario& scenario);
+// Returns the topics that have unclean elections only because an operation asks for them.
+std::set<std::string> unclean_on_request(const Scenario& scenario);
 // Returns a ledger that knows these topics.
 check::FaultLedger ledger_for(const Scenario& scenario);
 

@@ -77,13 +77,12 @@ void add_racks(Scenario& scenario, Draws&) {
   for (size_t i = 0; i < brokers.size(); ++i) brokers[i].rack = fmt::format("r{}", i % 3 + 1);
 }
 
-void add_second_disk(Scenario& scenario, Draws&) {
-  if (scenario.cluster.disk.count == 1 && !scenario.cluster.is_alone())
-    scenario.cluster.disk.count = 2;
-}
-
 void advance_counters(Scenario& scenario, Draws& draws) {
   if (scenario.cluster.counter_room == 0) scenario.cluster.counter_room = draws.between(1, 25);
+}
+
+void allow_request_errors(Scenario& scenario, Draws&) {
+  if (scenario.faults.random.errors == 0) scenario.faults.random.errors = 16;
 }
 
 // --- clients ---
@@ -102,6 +101,13 @@ Client& add_client(Scenario& scenario, ClientType type, std::string id, const st
 Operation& add_operation(Scenario& scenario, OperationKind kind, Duration at) {
   return scenario.operations.emplace_back(
       Operation{.at = std::min(at, scenario.time - milliseconds(1)), .kind = kind});
+}
+
+Fault& add_timed_fault(Scenario& scenario, FaultKind kind, Duration at) {
+  Fault& fault = scenario.faults.timeline.emplace_back();
+  fault.kind = kind;
+  fault.at = fault.at_latest = at;
+  return fault;
 }
 
 void add_spare_topic(Scenario& scenario, Draws& draws) {
@@ -153,6 +159,41 @@ void add_visitors(Scenario& scenario, Draws& draws) {
   if (scope == 1) operation.partitions = {{topic.name, 0}};
   if (resets) operation.to = static_cast<NewPosition>(draws.below(3));
   if (operation.to == NewPosition::kOffset) operation.offset = draws.between(0, 3);
+}
+
+// The members of this group subscribe to different topics, may be static or in racks, and are
+// restarted or paused beyond their sessions.
+void add_mixed_group(Scenario& scenario, Draws& draws) {
+  constexpr const char* kAssignors[] = {"range", "roundrobin", "sticky", "cooperative-sticky"};
+  const std::string assignor = any_in(kAssignors, draws);
+  const std::string common = lasting_topic(scenario, draws).name;
+  const uint64_t with_epochs = draws.below(4);  // so many members use the consumer protocol
+  const bool has_racks = scenario.cluster.brokers.front().rack == "r1";
+  for (uint64_t i = 0; i < 3; ++i) {
+    const std::string other = lasting_topic(scenario, draws).name;
+    Client& member =
+        add_client(scenario, ClientType::kConsumer, fmt::format("mixed{}", i + 1), common);
+    if (other != common) member.topics.push_back(other);
+    member.config.insert({{"group.id", "mixed"}, {"max.poll.interval.ms", "8000"}});
+    if (draws.chance(kOften)) member.config["group.instance.id"] = member.id;
+    if (has_racks) member.config["client.rack"] = fmt::format("r{}", i + 1);
+    if (i < with_epochs && with_epochs > 1)
+      member.config["group.protocol"] = "consumer";
+    else
+      member.config.insert(
+          {{"partition.assignment.strategy", assignor}, {"session.timeout.ms", "6000"}});
+    constexpr FaultKind kKinds[] = {FaultKind::kKill, FaultKind::kStop, FaultKind::kPause};
+    for (int64_t left = draws.between(0, 2); left > 0; --left) {
+      const FaultKind kind = any_in(kKinds, draws);
+      Fault& fault = add_timed_fault(scenario, kind, any_moment(scenario, draws));
+      fault.node = member.id;
+      const Duration length = draws.chance(kOften) ? milliseconds(100) : seconds(7);
+      if (kind == FaultKind::kPause)
+        fault.duration = length;
+      else
+        fault.restart_after = length;
+    }
+  }
 }
 
 void add_workers(Scenario& scenario, Draws& draws) {
@@ -246,28 +287,61 @@ void add_release_changes(Scenario& scenario, Draws& draws) {
 
 // --- faults ---
 
-Fault& add_timed_fault(Scenario& scenario, FaultKind kind, Duration at) {
-  Fault& fault = scenario.faults.timeline.emplace_back();
-  fault.kind = kind;
-  fault.at = fault.at_latest = at;
+// Most errors hit an append. These wait for rarer work: a roll, a compaction, a recovery.
+Fault& add_file_fault(Scenario& scenario, Draws& draws, FaultKind kind, Duration at) {
+  // The first five can be rebuilt. A broker whose metadata is damaged never starts again.
+  constexpr const char* kFiles[] = {".index",    ".timeindex",  ".txnindex",
+                                    ".snapshot", "-checkpoint", ".checkpoint",
+                                    ".log",      ".cleaned",    ".tmp"};
+  Fault& fault = add_timed_fault(scenario, kind, at);
+  fault.files = kFiles[draws.below(kind == FaultKind::kBitRot ? 5 : std::size(kFiles))];
+  fault.times = draws.between(1, 2);
+  fault.disk = draws.between(1, scenario.cluster.disk.count);
   return fault;
 }
 
-// Most errors hit an append. These wait for rarer work: a roll, a compaction, a recovery.
 void add_file_errors(Scenario& scenario, Draws& draws) {
   if (scenario.faults.random.limit == FaultLimit::kInBudget) return;
   constexpr FaultKind kKinds[] = {FaultKind::kWriteError, FaultKind::kFsyncError,
                                   FaultKind::kReadError};
-  constexpr const char* kFiles[] = {".log",      ".index",   ".timeindex", ".txnindex",
-                                    ".snapshot", ".cleaned", ".tmp",       "checkpoint"};
   const std::string node = any_in(scenario.cluster.brokers, draws).id;
   for (int64_t left = draws.between(1, 3); left > 0; --left) {
     const FaultKind kind = any_in(kKinds, draws);
-    Fault& fault = add_timed_fault(scenario, kind, any_moment(scenario, draws));
-    fault.node = node;
-    fault.files = any_in(kFiles, draws);
-    fault.times = draws.between(1, 2);
-    fault.disk = draws.between(1, scenario.cluster.disk.count);
+    const Duration at = any_moment(scenario, draws);
+    add_file_fault(scenario, draws, kind, at).node = node;
+  }
+}
+
+// The disk is slow first, so that its failure finds work in progress.
+void add_disk_failure(Scenario& scenario, Draws& draws) {
+  if (scenario.faults.random.limit == FaultLimit::kInBudget) return;
+  using enum FaultKind;
+  constexpr FaultKind kKinds[] = {kReadOnly, kReadOnly, kDiskFull};
+  const Duration at = any_moment(scenario, draws);
+  Fault& slow = add_timed_fault(scenario, kDiskSlow, at);
+  slow.node = any_in(scenario.cluster.brokers, draws).id;
+  slow.disk = draws.between(1, scenario.cluster.disk.count);
+  slow.factor = 100;
+  Fault failure = slow;
+  failure.kind = any_in(kKinds, draws);
+  failure.at = failure.at_latest = at + milliseconds(draws.between(200, 900));
+  scenario.faults.timeline.push_back(std::move(failure));
+}
+
+// One broker restarts several times, and finds damage or meets an error while it opens its logs.
+void add_troubled_starts(Scenario& scenario, Draws& draws) {
+  if (scenario.faults.random.limit == FaultLimit::kInBudget) return;
+  using enum FaultKind;
+  constexpr FaultKind kEnds[] = {kKill, kKill, kStop, kPowerLoss};
+  constexpr FaultKind kTroubles[] = {kReadError, kWriteError, kFsyncError, kBitRot, kBitRot};
+  const std::string node = any_in(scenario.cluster.brokers, draws).id;
+  Duration at = any_moment(scenario, draws);
+  for (int64_t left = draws.between(1, 3); left > 0 && at + seconds(1) < scenario.time; --left) {
+    Fault& end = add_timed_fault(scenario, any_in(kEnds, draws), at);
+    end.node = node;
+    end.restart_after = milliseconds(600);
+    add_file_fault(scenario, draws, any_in(kTroubles, draws), at + milliseconds(500)).node = node;
+    at = at + seconds(2);
   }
 }
 
@@ -340,9 +414,11 @@ constexpr Extreme kOfNodes[] = {
     {"racks", {1, 4}, &add_racks},
     {"disks", {1, 4}, &add_second_disk},
     {"counters", {1, 3}, &advance_counters},
+    {"errors", {1, 3}, &allow_request_errors, true},
 };
 constexpr Extreme kOfRuns[] = {
     {"spare topic", {1, 3}, &add_spare_topic, true},
+    {"mixed group", {1, 3}, &add_mixed_group, true},
     {"workers", {1, 6}, &add_workers, true},
     {"quiet", {1, 2}, &quieten_producers, true},
     {"move", {1, 4}, &add_move, true},
@@ -355,6 +431,8 @@ constexpr Extreme kOfRuns[] = {
     {"topics", {3, 4}, &vary_settings<vary_topic_settings>},
     {"clients", {3, 4}, &vary_settings<vary_client_settings>},
     {"files", {1, 4}, &add_file_errors},
+    {"disk failure", {1, 5}, &add_disk_failure},
+    {"starts", {1, 4}, &add_troubled_starts},
     {"silence", {1, 8}, &add_short_silence},
     {"outage", {1, 7}, &add_long_outage},
 };

@@ -39,11 +39,6 @@ void add_broker(Scenario& scenario, Draws&) {
     brokers.push_back({fmt::format("b{}", brokers.size() + 1), brokers.front().rack});
 }
 
-void add_disk(Scenario& scenario, Draws&) {
-  if (scenario.cluster.disk.count == 1 && !scenario.cluster.is_alone())
-    scenario.cluster.disk.count = 2;
-}
-
 void start_old(Scenario& scenario, Draws&) {
   const std::set<sim::BrokerRelease> releases = releases_to_draw(scenario);
   if (releases.empty()) return;
@@ -200,7 +195,7 @@ constexpr auto kOfWorkload = &RandomFaults::workloads;
 constexpr Trait kTraitsOfSetUp[] = {
     {"controllers", kOfCluster, {2, 3}, &vary_controllers},
     {"broker", kOfCluster, {1, 6}, &add_broker},
-    {"disks", kOfCluster, {1, 3}, &add_disk},
+    {"disks", kOfCluster, {1, 3}, &add_second_disk},
     {"releases", kOfCluster, {1, 3}, &start_old},
     {"limits", kOfCluster, {1, 2}, &shrink_limits},
     {"share group", kOfWorkload, {1, 2}, &add_share_group},

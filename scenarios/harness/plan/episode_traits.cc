@@ -120,6 +120,11 @@ void add_upgrades(Scenario& scenario, Draws& draws) {
   }
 }
 
+void add_second_disk(Scenario& scenario, Draws&) {
+  if (scenario.cluster.disk.count == 1 && !scenario.cluster.is_alone())
+    scenario.cluster.disk.count = 2;
+}
+
 void add_disk_faults(Scenario& scenario, Draws& draws) {
   using enum FaultKind;
   constexpr FaultKind kOfDisks[] = {kDiskFull,   kDiskFull,  kWriteError, kReadError,

@@ -20,6 +20,8 @@ void add_quorum_changes(Scenario& scenario, Draws& draws);
 void add_disk_moves(Scenario& scenario, Draws& draws);
 void add_topic_changes(Scenario& scenario, Draws& draws);
 
+// The swarms with extremes use these, too.
+void add_second_disk(Scenario& scenario, Draws& draws);
 bool is_subscriber(const Client& client);
 // Adds a topic with one partition and the highest replication of the others.
 Topic& add_drawn_topic(Scenario& scenario, const std::string& name);

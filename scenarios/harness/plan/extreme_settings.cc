@@ -41,7 +41,7 @@ constexpr std::string_view kBrokerRows[] = {
     "controlled.shutdown.enable=false",
     "controller.quorum.fetch.timeout.ms=1000|4000 controller.quorum.election.timeout.ms=300|1500",
     "controller.quorum.auto.join.enable=true",
-    "initial.broker.registration.timeout.ms=15000",
+    "initial.broker.registration.timeout.ms=30000",
     "leader.imbalance.check.interval.seconds=1|5",
     "auto.leader.rebalance.enable=false",
     "metadata.log.max.snapshot.interval.ms=1000|5000 metadata.max.retention.ms=1000|8000",

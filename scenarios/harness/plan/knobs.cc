@@ -122,9 +122,7 @@ std::vector<Override> draw_settings(const Scenario& scenario, uint64_t seed) {
   if (scenario.faults.episodes > 0 && (random.clusters || random.workloads))
     return draw_search(scenario, seed);
   if (random.profile != FaultProfile::kSwarm || !random.knobs) return settings;
-  if (random.extremes && !scenario.faults.has_episodes() && scenario.cluster.has_own_brokers() &&
-      scenario.cluster.site.empty())
-    return draw_extremes(scenario, seed);
+  if (scenario.draws_extremes()) return draw_extremes(scenario, seed);
   if (random.clusters)
     std::ranges::move(draw_cluster(scenario, seed), std::back_inserter(settings));
   if (random.workloads)

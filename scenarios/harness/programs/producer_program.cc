@@ -63,8 +63,9 @@ class ProducerProgram final : public sim::Program, private client::SendListener 
   }
 
   Task<void> run() override {
-    const Result<void> slept = co_await time_.sleep_until(
-        is_quiet_at(time_.start()) ? std::min(quiet_end(), time_.stop()) : time_.start());
+    const Instant begin =
+        is_quiet_at(time_.start()) ? std::min(quiet_end(), time_.stop()) : time_.start();
+    const Result<void> slept = co_await time_.sleep_until(begin);
     if (!slept) co_return;
     if (!time_.is_over()) {
       const Result<void> worked = co_await work();

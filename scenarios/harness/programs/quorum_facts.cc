@@ -56,6 +56,7 @@ check::Disturbance lasting_disturbance(const sim::PlannedFault& fault,
   const bool is_slow = traits.target == sim::FaultTarget::kDisk || is_pause ||
                        traits.target == sim::FaultTarget::kClock;
   if (is_slow) disturbance.nodes.push_back(fault.node.value);
+  disturbance.is_of_disk = traits.target == sim::FaultTarget::kDisk;
   const bool is_harmless = fault.kind == sim::FaultKind::kLinkSlow && fault.latency_p99 <= in_time;
   if (traits.target != sim::FaultTarget::kNetwork || is_harmless) return disturbance;
   for (const int32_t one : machines)

@@ -339,9 +339,10 @@ void describe_random(Visitor& v, Scenario& scenario) {
             random.workloads);
   v.boolean({.name = "extremes",
              .doc = "Whether a swarm also chooses timers of seconds, tight limits, more nodes and "
-                    "disks, counters near their end, errors of single files, and outages that "
+                    "disks, counters near their end, failing disks and files, and outages that "
                     "outlast every timeout, for which it extends until.time. With `workloads`, it "
-                    "adds clients, quiet periods, and all other operations.",
+                    "adds clients, their faults and quiet periods, errors of requests, and all "
+                    "other operations.",
              .is_default = !random.extremes},
             random.extremes);
   v.words({.name = "releases",

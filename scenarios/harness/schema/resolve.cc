@@ -492,9 +492,7 @@ void Resolver::random() {
     if (random.clusters) error(path + ".clusters", "needs a swarm with knobs", kHint);
     if (random.workloads) error(path + ".workloads", "needs a swarm with knobs", kHint);
   }
-  if (random.extremes &&
-      (random.profile != FaultProfile::kSwarm || !random.knobs || scenario_.faults.has_episodes() ||
-       !scenario_.cluster.has_own_brokers() || !scenario_.cluster.site.empty()))
+  if (random.extremes && !scenario_.draws_extremes())
     warning(path + ".extremes",
             "has no effect: it needs a swarm with knobs, Faultline's own brokers, and no "
             "episodes or sites");

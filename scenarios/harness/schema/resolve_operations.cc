@@ -52,6 +52,11 @@ class Checker {
       const bool changes_offsets = operation.kind == kDeleteRecords ||
                                    operation.kind == kResetOffsets ||
                                    operation.kind == kDeleteGroup;
+      if (changes_offsets && !operation.topic.empty() && each.topic != operation.topic)
+        report_.warning(places_.find(path + ".topic"), path + ".topic",
+                        fmt::format("has no effect, because `partitions` names {}-{}", each.topic,
+                                    each.partition),
+                        "set either `topic` or `partitions`");
       if (changes_offsets && internal_partitions(scenario_, each.topic) > 0)
         error(path + ".partitions",
               fmt::format(

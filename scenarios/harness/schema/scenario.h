@@ -405,6 +405,12 @@ struct Scenario {  // NOLINT(misc-no-recursion): its parts have no parts
   // A program's thread is stopped after this much CPU time without progress. Not in the file
   // either.
   int computing_seconds_max = 30;
+
+  bool draws_extremes() const {
+    const RandomFaults& random = faults.random;
+    return random.extremes && random.profile == FaultProfile::kSwarm && random.knobs &&
+           !faults.has_episodes() && cluster.has_own_brokers() && cluster.site.empty();
+  }
 };
 
 }  // namespace faultline::scenarios

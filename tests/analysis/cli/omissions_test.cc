@@ -28,6 +28,7 @@ TEST(Omissions, a_run_names_what_was_planned_and_never_happened) {
   const std::string file = scratch.write("undone.json", std::string(kUndone));
   const Captured text = faultline({"run", file});
   EXPECT_NE(text.out.find("never carried out reset-offsets"), std::string::npos) << text.out;
+  EXPECT_NE(text.out.find("(UNKNOWN_MEMBER_ID)"), std::string::npos) << text.out;
   EXPECT_NE(text.out.find("never carried out elect-leaders"), std::string::npos) << text.out;
   EXPECT_EQ(text.out.find("never carried out create-partitions"), std::string::npos) << text.out;
   EXPECT_NE(text.out.find("mailers never read a record of bills-0"), std::string::npos) << text.out;

@@ -186,6 +186,31 @@ const Case kExcuses[] = {
        t.append(0, 2);
        t.read(2, 0, {2, 1});
      }},
+    {"producer-id-replaced", "H4", lone,
+     [](Tale& t, bool applies) {
+       t.open();
+       t.send(1);
+       t.give_up(1);
+       t.tell(applies ? 2 : 5, IdentityGiven{"", 8, 0});
+       t.send(2);
+       t.append(0, 2);
+       t.read(2, 0, {2, 1});
+     }},
+    {"deletion-undone", "T3", lone,
+     [](Tale& t, bool applies) {
+       t.open();
+       t.tell(3, ReadsCommitted{});
+       t.tell(2, TransactionBegun{"t"});
+       t.tell(1, LogStartMoved{"payments", 0, 6, "DeleteRecords"});
+       t.tell(2, PositionReset{"payments", 0, applies ? 5 : 6, "auto.offset.reset"});
+       for (const int64_t send_id : {1, 2}) {
+         t.tell(2, RecordDerived{"payments", 0, 5, Story::digest(send_id)});
+         t.write(send_id, send_id - 1);
+       }
+       t.tell(2, TransactionEnding{"commit"});
+       t.tell(2, TransactionEnded{"committed"});
+       t.read(2, 0, {1, 2});
+     }},
     {"equal-records", "T1", lone,
      [](Tale& t, bool applies) {
        t.open();
@@ -365,6 +390,66 @@ TEST(Exemptions, only_a_replaced_coordinator_may_try_to_abort_a_transaction_earl
     tale.tell(1, TransactionDecided{"t", 7, 1, "PrepareAbort", 60'000, writing});
     EXPECT_EQ(report_json(tale.end()).contains("its coordinator aborts it after"),
               coordinator == 1);
+  }
+}
+
+TEST(Exemptions, a_demanded_error_excuses_only_the_other_sends_of_its_transaction) {
+  for (const bool is_same : {true, false}) {
+    Tale tale(Options{.bounds = {.demanded_errors = {"MESSAGE_TOO_LARGE"}}});
+    tale.tell(2, TransactionBegun{"t"});
+    tale.fail_late("MESSAGE_TOO_LARGE");
+    if (!is_same) tale.tell(2, TransactionBegun{"t"});
+    tale.send(2);
+    tale.tell(2, SendFailed{2, "the transaction is aborted"});
+    EXPECT_EQ(tale.end().property("L1")->violations, is_same ? 0U : 1U);
+  }
+}
+
+TEST(Recovery, a_log_that_restarts_below_its_start_has_flushed_nothing) {
+  Tale tale(three(true));
+  tale.open();
+  tale.tell(1, LogStartMoved{"orders", 0, 21, "started anew"});
+  tale.flush(21);
+  tale.tell(1, LogTruncated{"orders", 0, 20, "started anew"});
+  tale.tell(1, LogStartMoved{"orders", 0, 20, "started anew"});
+  tale.append(20, 12);
+  tale.crash("power_loss");
+  tale.tell(1, LogRecovered{"orders", 0, 20, 20, false, {}});
+  EXPECT_EQ(tale.end().property("S2")->violations, 0U);
+}
+
+TEST(Recovery, damage_to_deleted_records_explains_the_loss_of_those_behind_them) {
+  for (const bool is_damaged : {true, false}) {
+    Tale tale(three(true));
+    tale.open();
+    for (const Offset offset : {0, 1, 2}) tale.append(offset);
+    tale.flush(3);
+    tale.tell(1, LogStartMoved{"orders", 0, 2, "DeleteRecords"});
+    tale.crash("kill");
+    if (is_damaged) tale.tell(1, DiskDamaged{Story::kPath, 150, 1, "bit_rot"});
+    tale.recover(1);
+    EXPECT_EQ(tale.end().property("S2")->violations == 0, is_damaged);
+  }
+}
+
+TEST(GroupProgress, a_member_need_not_read_records_that_are_older_than_its_reset_duration) {
+  for (const bool finds_none : {true, false}) {
+    Tale tale(lone(true));
+    tale.fall_behind();
+    tale.tell(5, OffsetFound{"orders", 0, 1000, finds_none ? -1 : 0});
+    tale.wait(10);
+    EXPECT_EQ(tale.end().property("Gp7")->violations == 0, finds_none);
+  }
+}
+
+TEST(ClusterState, ignores_an_old_decision_only_from_a_replaced_controller) {
+  for (const int32_t controller : {2, 1}) {
+    Tale tale(three(true));
+    tale.commit();
+    tale.lead(controller, 2, "__cluster_metadata");
+    tale.tell(controller, PartitionDecided{"orders", 0, 1, 2, 3, {1}, {}, false});
+    tale.decide(1, 2, {1, 2});
+    EXPECT_EQ(tale.cluster().at("orders", 0).decided.partition_epoch, controller == 2 ? 3 : 2);
   }
 }
 

@@ -564,6 +564,16 @@ TEST(GroupCheckers, Gp6_trips_on_commits_of_what_was_not_read_or_not_given) {
   expect_violated(dropped, "Gp6");
 }
 
+TEST(GroupCheckers, Gp6_lets_a_member_pass_a_first_batch_that_compaction_has_emptied) {
+  GroupStory story;
+  story.assign(3, 1, {0});
+  story.tell(3, history::PositionReset{"orders", 0, 0, "committed offset"});
+  story.read(3, 0, {});
+  story.fetch(1);
+  story.commit(3, 1, 1);
+  EXPECT_EQ(story.end().property("Gp6")->violations, 0U);
+}
+
 // Seed 2185 of exactly-once.
 TEST(GroupCheckers, Gp6_lets_a_member_go_back_behind_a_commit_that_was_aborted) {
   for (const char* answer : {"ABORTED", ""}) {

@@ -578,6 +578,26 @@ TEST(ElectionChecks, do_not_count_a_leader_that_is_cut_off) {
   EXPECT_EQ(violated(story.end()), "L2");
 }
 
+// An idle leader does not need its disk. One that has written something must commit it or resign.
+TEST(ElectionChecks, count_a_leader_with_a_faulty_disk_while_it_has_nothing_to_commit) {
+  for (const int64_t written : {0, 1}) {
+    ElectionStory story(
+        {.scope = CheckSuite::Scope::kCluster,
+         .faults_expected = false,
+         .quorum = {{1, 2, 3}, {{.fault = 1, .nodes = {3}, .links = {}, .is_of_disk = true}}}});
+    story.lead(3, {1, 2}, 1);
+    story.begin(1);
+    history::ControllerState state;
+    state.role = "leader";
+    state.epoch = 1;
+    state.leader = 3;
+    state.end_offset = written;
+    story.tell(3, state);
+    story.pass(40);
+    EXPECT_EQ(violated(story.end()), written == 0 ? "" : "L2");
+  }
+}
+
 TEST(ElectionChecks, trip_on_a_replaced_leader_that_works_and_does_not_resign) {
   for (const std::string course : {"resigns", "is paused", "goes on"}) {
     ElectionStory story;

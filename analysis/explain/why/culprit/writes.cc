@@ -68,7 +68,7 @@ class WritesDetective : public Detective {
   };
 
   static int64_t next_sequence(const StoredBatch& batch) {
-    return batch.sequence + batch.last_offset - batch.base_offset + 1;
+    return (batch.sequence + batch.last_offset - batch.base_offset + 1) & INT32_MAX;
   }
   // Returns the last batches of a producer, newest first.
   static std::vector<StoredBatch> last_of(ProducerId producer, const Replica& log) {

@@ -104,6 +104,31 @@ TEST(Regressions, a_deleted_group_has_no_offsets_and_a_quiet_producer_sends_noth
   }
 }
 
+TEST(Regressions, a_controller_keeps_its_epoch_after_a_restart_with_only_a_snapshot) {
+  constexpr int32_t kRestarted = 3;
+  for (const RunResult& run : passes("epoch-of-empty-log.yaml")) {
+    int32_t last = -1;
+    for (const auto& state : told<history::ControllerState>(run, kRestarted)) {
+      if (state.epochs.empty()) continue;
+      EXPECT_GE(state.epochs.back().epoch, last);
+      last = state.epochs.back().epoch;
+    }
+  }
+}
+
+TEST(Regressions, a_loss_after_a_requested_election_is_not_blamed_on_a_setting) {
+  for (const RunResult& run : passes("requested-election.yaml")) {
+    const std::string text = check::report_text(run.report);
+    EXPECT_TRUE(text.contains("elect-leaders")) << text;
+    EXPECT_FALSE(text.contains("unclean.leader.election.enable")) << text;
+  }
+}
+
+TEST(Regressions, a_producer_without_acks_sends_while_a_lookup_hangs) {
+  for (const RunResult& run : passes("lookup-without-acks.yaml"))
+    EXPECT_LT(run.report.account.at(0).latency_max_ns, 3 * check::kSecondNs);
+}
+
 TEST(Regressions, a_consumer_fetches_while_a_lookup_hangs) { passes("hanging-lookup.yaml"); }
 
 TEST(Regressions, a_commit_whose_response_was_lost_is_not_reported_as_aborted) {
