@@ -46,7 +46,13 @@ class CoordinatorLimitsChecker final : public LimitChecker {
 
   // --- groups ---
   void on(const Moment& moment, const history::GroupDecided& event) {
-    groups_[event.group].empty_ns = event.after.members == 0 ? moment.header.time_ns : kNever;
+    // A replaced coordinator hears no heartbeats, and takes its groups for empty.
+    const int32_t node = moment.header.node;
+    const bool is_replaced =
+        std::ranges::any_of(cluster().partitions_of(kOffsetsTopic),
+                            [&](const PartitionState& each) { return each.is_replaced(node); });
+    groups_[event.group].empty_ns =
+        event.after.members == 0 && !is_replaced ? moment.header.time_ns : kNever;
     const int64_t limit = settings().group_size.most;
     if (event.after.members < limit || event.after.members <= event.before.members) return;
     note_check();

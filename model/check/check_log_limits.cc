@@ -176,7 +176,9 @@ class LogLimitsChecker final : public LimitChecker {
     for (const PartitionState* const state : timed_) {
       Partition& partition = partitions_[*state];
       for (auto& [node, log] : partition.logs) {
-        if (!serving_ns_.contains(node) || log.opened_ns < cluster().node(node).since_ns) continue;
+        if (!serving_ns_.contains(node) || log.opened_ns < cluster().node(node).since_ns ||
+            may_be_offline(node, log))
+          continue;
         const Look look{moment, *state, *partition.settings, node,
                         std::max(working_since(node), serving_ns_[node])};
         look_at_flushes(look, log);
@@ -268,6 +270,13 @@ class LogLimitsChecker final : public LimitChecker {
   }
   void drop(const Moment& moment, const auto& event) {
     partition_of(cluster().at(event)).logs.erase(moment.header.node);
+  }
+  // After a disk error, a broker with several disks goes on without the logs of that disk.
+  bool may_be_offline(int32_t node, const Log& log) const {
+    return std::ranges::any_of(reach().faults(), [&](const SeenFault& fault) {
+      return fault.node == node && fault.traits.disk == sim::FaultDisk::kFails &&
+             !fault.was_in_vain && fault.healed_ns > log.opened_ns;
+    });
   }
   static const Sent* last_before(const Partition& partition, Offset offset) {
     const auto next = std::ranges::lower_bound(partition.sends, offset, {}, &Sent::offset);

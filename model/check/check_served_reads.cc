@@ -53,6 +53,11 @@ class ServedReadsChecker final : public PropertyChecker {
   void on(const Moment&, const ByReader<history::ReadThrough>& by_reader) {
     if (by_reader.reader.number < readings_.size()) readings_[by_reader.reader.number] = {};
   }
+  // With auto.offset.reset=by_duration, a reader has no position until a record is recent enough.
+  void on(const Moment&, const ByReader<history::OffsetFound>& by_reader) {
+    if (by_reader.event.offset < 0 && by_reader.reader.number < readings_.size())
+      readings_[by_reader.reader.number] = {};
+  }
   void on(const Moment& moment, const history::ReadsCommitted&) {
     careful_.insert(reader_of(moment));
   }

@@ -136,6 +136,7 @@ void ReplicaHistory::forget(int32_t node) {
 }
 
 void ReplicaHistory::begin_anew() {
+  logs_.clear();  // a replica that is cut off deletes its old log much later
   committed_.clear();
   originals_.clear();
   committed_from_ = committed_end_ = 0;

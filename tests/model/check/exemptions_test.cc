@@ -530,6 +530,23 @@ TEST(Extent, the_next_topic_of_a_name_is_judged_again) {
   }
 }
 
+TEST(Extent, the_log_of_a_deleted_topic_is_not_compared_with_the_next_topic) {
+  Tale tale(three(true));
+  tale.commit();
+  tale.tell(2, LogAppended{"orders", 0, tale.batch(0), 0, 100, -1, -1});
+  tale.tell(9, OperationAsked{"delete-topic", "orders", ""});
+  tale.tell(1, LogDeleted{"orders", 0});
+  ++tale.life;
+  tale.decide(1, 0, {1});
+  tale.lead(1, 0);
+  tale.append(0);
+  tale.tell(1, WatermarkMoved{.topic = "orders", .epoch = 0, .offset = 1, .in_sync = {1}});
+  tale.wait(10);
+  tale.tell(2, WatermarkMoved{.topic = "orders", .epoch = 0, .offset = 1, .in_sync = {}});
+  const CheckReport report = tale.end();
+  EXPECT_EQ(report.property("I1")->violations, 0U) << report_text(report);
+}
+
 TEST(Limits, come_from_the_scenario_and_not_from_the_broker) {
   for (const int64_t ms : {0, 60'000}) {
     Options options;

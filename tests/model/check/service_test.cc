@@ -132,6 +132,17 @@ TEST(ServedReads, trip_on_a_reader_that_gets_nothing_from_a_working_leader) {
   }
 }
 
+TEST(ServedReads, expect_nothing_of_a_reader_for_which_no_record_is_recent_enough) {
+  ServiceStory story;
+  story.pass(30);
+  story.invoke(1);
+  story.store(1, 0);
+  story.tell(kReader, history::FetchSent{"orders", 0, 0});
+  story.tell(kReader, history::OffsetFound{"orders", 0, 1000, -1});
+  story.pass(20);
+  EXPECT_EQ(violated(story.end()), "");
+}
+
 TEST(ServedReads, are_content_with_a_reader_at_the_end) {
   ServiceStory story;
   story.pass(30);
