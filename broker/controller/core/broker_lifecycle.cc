@@ -42,6 +42,11 @@ bool loses_last_copy(const PartitionImage& partition, const Move& move) {
          !returning.has_directory(partition.directory_on(move.leaves));
 }
 
+void mark_lost(ReplicaPlan& plan, int32_t broker) {
+  for (size_t i = 0; i < plan.directories.size(); ++i)
+    if (plan.replicas[i] == broker) plan.directories[i] = metadata::kLostDirectory;
+}
+
 bool is_touched(const PartitionImage& partition, const Move& move) {
   if (move.arrives != kNoLeader && partition.leader == kNoLeader) return true;
   if (move.leaves == kNoLeader) return false;
@@ -63,9 +68,7 @@ void change_partitions(const MetadataImage& image, const Move& move,
       Election election = election_of(image, topic, partition, settings);
       std::erase(election.isr, move.leaves);
       if (move.is_unclean) election.unclean = {move.leaves};
-      for (size_t i = 0; is_lost && i < election.plan->directories.size(); ++i)
-        if (election.plan->replicas[i] == move.leaves)
-          election.plan->directories[i] = metadata::kLostDirectory;
+      if (is_lost && election.plan) mark_lost(*election.plan, move.leaves);
       change_partition(topic, index, election, active, rules, records);
     }
   }

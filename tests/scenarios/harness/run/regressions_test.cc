@@ -7,6 +7,7 @@
 
 #include "broker/history/commits.h"
 #include "broker/history/groups.h"
+#include "broker/history/quorum.h"
 #include "broker/history/records.h"
 #include "broker/history/states.h"
 #include "broker/history/transactions.h"
