@@ -47,6 +47,7 @@ Chain::Chain(const RunEvents& events, const check::Finding& finding, std::string
       is_of_transaction_(is_one_of(kOfTransactions, property)),
       is_of_answer_(is_one_of(kOfAnswers, property)),
       cause_(finding.cause),
+      is_by_setting_(finding.observed.contains("unclean.leader.election.enable")),
       is_of_symptom_(finding.kind == check::Finding::Kind::kNote) {
   find_appends();
   find_sends();

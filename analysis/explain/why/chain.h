@@ -97,8 +97,9 @@ class Chain {
   const bool is_of_transaction_ = false;  // about the end of one, not about its records
   const bool is_of_answer_ = false;       // about a wrong answer for intact records
   const check::Cause::Kind cause_ = check::Cause::kUnexplained;  // of a permitted loss
-  const bool is_of_symptom_ = false;                             // no promise is at stake
-  uint64_t begin_ = 0;                                           // earlier events do not matter
+  const bool is_by_setting_ = false;  // the finding blames unclean.leader.election.enable
+  const bool is_of_symptom_ = false;  // no promise is at stake
+  uint64_t begin_ = 0;                // earlier events do not matter
   // End of the log on each node that has a replica of the partition.
   std::map<int32_t, Offset> log_ends_;
   std::set<int32_t> down_;

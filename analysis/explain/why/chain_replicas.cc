@@ -52,9 +52,11 @@ std::optional<Chain::Words> Chain::tell_replicas(uint64_t index) {
   if (const auto decided = events_.as<PartitionDecided>(index)) {
     if (!is_of_subject(decided->topic, decided->partition)) return std::nullopt;
     if (cause_ == check::Cause::kUncleanElection && decided->is_unclean)
-      return Words{"controllers",
-                   fmt::format("elect {} from outside the ISR", events_.node_name(decided->leader)),
-                   kTelling};
+      return Words{
+          "controllers",
+          fmt::format("elect {} from outside the ISR{}", events_.node_name(decided->leader),
+                      is_by_setting_ ? " (unclean.leader.election.enable=true)" : ""),
+          kTelling};
     if (decided->in_sync == in_sync_) return std::nullopt;
     in_sync_ = decided->in_sync;
     std::string what = "ISR from here on: " + names(in_sync_);
