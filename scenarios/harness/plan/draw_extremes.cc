@@ -235,8 +235,8 @@ void add_move(Scenario& scenario, Draws& draws) {
   AssignedPartition partition = any_partition(scenario, draws);
   const int64_t copies =
       std::ranges::find(scenario.topics, partition.topic, &Topic::name)->replication;
-  brokers.resize(
-      std::min(brokers.size(), static_cast<size_t>(std::max<int64_t>(copies, 3)) + draws.below(2)));
+  const uint64_t wanted = static_cast<uint64_t>(std::max<int64_t>(copies, 3)) + draws.below(2);
+  brokers.resize(std::min(brokers.size(), static_cast<size_t>(wanted)));
   const bool has_groups = std::ranges::any_of(scenario.clients, is_subscriber);
   if (draws.chance({1, 4}) && has_groups) partition = {"__consumer_offsets", 0};
   const Duration at = any_moment(scenario, draws);
