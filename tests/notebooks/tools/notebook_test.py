@@ -36,6 +36,14 @@ def test_a_folder_that_cannot_be_written_gets_a_message(tmp_path: Path, module: 
     assert (done.returncode, done.stderr.count("\n")) == (1, 1) and str(tmp_path / "file") in done.stderr
 
 
+@pytest.mark.parametrize(("verb", "missing"), [("grade", "numpy"), ("open", "jupyterlab")])
+def test_a_missing_package_gets_a_message_that_names_the_extra(tmp_path: Path, verb: str, missing: str) -> None:
+    without_packages = [sys.executable, "-S"]
+    done = subprocess.run([*without_packages, "-m", "faultline.lessons", verb, tmp_path], capture_output=True, text=True, check=False)
+    assert done.returncode == 1 and "Traceback" not in done.stderr
+    assert f"{missing} is not installed" in done.stderr and "[lessons]" in done.stderr
+
+
 def test_the_first_cell_installs_the_wheel_or_says_what_to_do(tmp_path: Path) -> None:
     """The wheel has only an empty package. The environment has nothing else, and borrows pip."""
     venv.create(tmp_path / "env")

@@ -52,7 +52,9 @@ def main() -> int:
         return _run(_parser().parse_args(sys.argv[1:] or ["open"]))
     except OSError as error:
         print(f"faultline.lessons: {error}", file=sys.stderr)
-        return 1
+    except ModuleNotFoundError as error:
+        print(f"faultline.lessons: {error.name} is not installed. Install the wheel again, with [lessons] after its file name.", file=sys.stderr)
+    return 1
 
 
 if __name__ == "__main__":

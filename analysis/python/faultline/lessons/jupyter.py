@@ -14,9 +14,8 @@ _SETTINGS = Path(__file__).with_name("jupyterlab")  # without them, JupyterLab a
 def open_lessons(folder: Path, port: int, with_browser: bool) -> int:
     hand_out(folder)
     if find_spec("jupyterlab") is None:
-        print(f"The lessons are in {folder}, but JupyterLab is not installed. Open them in your editor, or install the wheel with "
-              'its extra: pip install "faultline_sim-….whl[lessons]"', file=sys.stderr)
-        return 1
+        print(f"The lessons are in {folder}. Open them in your editor, or install JupyterLab.", file=sys.stderr)
+        raise ModuleNotFoundError(name="jupyterlab")
     print(f"Your copies of the lessons are in {folder.resolve()}", flush=True)
     os.environ["JUPYTER_PREFER_ENV_PATH"] = "1"
     command = [sys.executable, "-m", "jupyterlab", f"--notebook-dir={folder}", f"--port={port}", "--allow-root",
