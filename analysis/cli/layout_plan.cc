@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `faultline layout plan`: sizes a cluster that does not exist yet.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/cli/files.h"
 #include "analysis/cli/layout_input.h"
@@ -38,6 +39,8 @@ Exit plan_candidates(const LayoutOptions& options, const Console& console) {
     if (!told) return reject(told.error().detail);
     if (!told->contains("--traffic")) return reject(std::string(kNeedsTraffic));
     all.push_back(layout::rate_plan({.settings = settings}, *told, costs_of));
+    if (const std::vector<std::string> assumed = layout::assumptions(*told); !assumed.empty())
+      all.back().candidate.notes.push_back(fmt::format("assumed {}", fmt::join(assumed, " ")));
   }
   return show_candidates(all, options, draws_out ? options.out : options.page,
                          /*has_pictures=*/false, console);
@@ -55,7 +58,7 @@ Exit layout_plan(const LayoutOptions& options, const Console& console) {
   auto& [needs, sizing] = *plan;
   candidates::Table table = layout::add_alternatives(options.sizing, costs_of, *plan);
   layout::add_details(needs, sizing);
-  const std::vector<std::string> assumed = layout::assumptions(options.sizing, sizing);
+  const std::vector<std::string> assumed = layout::assumptions(options.sizing, sizing.disk_size);
   console.print(options.json ? sizing_json(needs, sizing, assumed)
                              : sizing_text(needs, sizing, assumed));
   if (!options.json && table.candidates.size() > 1)

@@ -149,7 +149,7 @@ void read_failure(const Told& told, OptionReader& reader, Needs& needs) {
   const std::string text = text_of(told, "--survive");
   needs.survive_rack = text == "rack" || text == "zone";
   const std::optional<uint32_t> brokers = needs.survive_rack ? 0 : number_of<uint32_t>(text);
-  if (!brokers || *brokers > 100) reader.reject("--survive", "a number of brokers, rack or zone");
+  if (!brokers || *brokers > 100) reader.reject("--survive", "rack, zone or a number of brokers");
   needs.survive = brokers.value_or(0);
   const std::optional<Ratio> fill = scenarios::parse_ratio(text_of(told, "--fill"));
   if (!fill || fill->numerator == 0 || fill->numerator > fill->denominator)
@@ -236,12 +236,13 @@ Result<Needs> read_needs(const Told& told, const scenarios::CpuCosts& costs) {
   return needs;
 }
 
-std::vector<std::string> assumptions(const Told& told, const Sizing& sizing) {
+std::vector<std::string> assumptions(const Told& told, double chosen_disk_size) {
   std::vector<std::string> assumed;
   for (const PlanOption& option : kOptions) {
     const std::string_view name = option.name;
     std::string text = option.usual;
-    if (name == "--disk-size") text = scenarios::format_size(std::llround(sizing.disk_size));
+    if (name == "--disk-size" && chosen_disk_size > 0)
+      text = scenarios::format_size(std::llround(chosen_disk_size));
     if (name == "--price-remote" && !told.contains("--local-retention")) continue;
     if (!text.empty() && !told.contains(name)) assumed.push_back(fmt::format("{} {}", name, text));
   }

@@ -26,7 +26,8 @@ std::string text_of(const Told& told, std::string_view name);
 // `costs` are those of the profile. Fails with kInvalidArgument; the message begins with the
 // option.
 Result<Needs> read_needs(const Told& told, const scenarios::CpuCosts& costs);
-// Returns the options that were not given, with their defaults, as they would be typed.
-std::vector<std::string> assumptions(const Told& told, const Sizing& sizing);
+// Returns the options that were not given, with their defaults, as they would be typed. They
+// include --disk-size if `chosen_disk_size` is positive.
+std::vector<std::string> assumptions(const Told& told, double chosen_disk_size = 0);
 
 }  // namespace faultline::layout

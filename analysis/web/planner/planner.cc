@@ -249,7 +249,8 @@ Result<Json> sized(const Settings& settings) {
       {"plan", layout::layout_json(cluster, cluster.lists, cluster.is_alive)}};
   for (const auto& [name, use] : layout::peak_uses(needs, sizing))
     json["uses"].push_back({name, layout::use_percent(use)});
-  for (const auto& [name, text] : sizing_rows(needs, sizing, layout::assumptions(told, sizing)))
+  for (const auto& [name, text] :
+       sizing_rows(needs, sizing, layout::assumptions(told, sizing.disk_size)))
     json["rows"].push_back({name, text});
   json["cheaper"] = cheaper.candidates.size() > 1 ? table_html(cheaper) : "";
   json["kept"] = kept_html(settings, told);

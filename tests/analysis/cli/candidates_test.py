@@ -70,6 +70,11 @@ class Plans(InFolder):
                                 ("latency_ms", score["latency"]["p50_ms"]), ("room_rack", score["headroom_after_rack_failure"]["factor"])):
                 self.assertAlmostEqual(rows[key][place] / single, 1, 3, key)
 
+    def test_candidates_list_the_defaults_that_they_assume(self):
+        [assumed] = re.findall(r"note: assumed (.*)", self.text("layout plan --traffic 200MB --price-disk 70 --vary replication=2,3"))
+        self.assertRegex(assumed, "--retention 7d .*--price-broker 120")
+        self.assertNotRegex(assumed, "--replication|--price-disk|--disk-size")
+
     def test_each_alternative_is_the_plan_of_its_options(self):
         alternatives = self.result(f"layout plan {LARGE}")["alternatives"]
         self.assertEqual([each["name"] for each in alternatives[:3]], ["tiered storage", "follower fetching", "tiered storage and follower fetching"])

@@ -409,7 +409,7 @@ TEST(Layout, what_cannot_be_is_refused_with_its_reason) {
       {{"score", now, "--check"}, "--check needs the traffic"},
       {{"play", now, "--time", "long"}, "expected a time such as 60s"},
       {{"play", now, "--set", "topics.t.partitons=1"}, "did you mean \"partitions\""},
-      {{"plan", "--traffic", "1MB", "--survive", "all"}, "a number of brokers, rack or zone"}};
+      {{"plan", "--traffic", "1MB", "--survive", "all"}, "rack, zone or a number of brokers"}};
   for (const auto& [arguments, message] : cases) {
     std::vector<std::string> whole = {"layout"};
     whole.insert(whole.end(), arguments.begin(), arguments.end());
