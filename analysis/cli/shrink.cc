@@ -89,7 +89,7 @@ std::string summary_text(const Past& past, const shrink::Shrunk& shrunk, double 
     text += fmt::format("  kept      {}\n", wrapped(shrunk.failure.because, console.columns, 12));
   text += shrunk.other_seeds == 0
               ? "  seeds     no time was left to run other seeds\n"
-              : fmt::format("  seeds     also fails with {} of {} other seeds\n",
+              : fmt::format("  seeds     also happens with {} of {} other seeds\n",
                             shrunk.failing_seeds, shrunk.other_seeds);
   if (const std::string older = older_defaults_text(past.scenario); !older.empty())
     text += fmt::format("  defaults  {}\n", wrapped(older, console.columns, 12));

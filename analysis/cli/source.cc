@@ -112,10 +112,8 @@ std::expected<Source, Exit> read_source(const std::string& path, const Console& 
 }
 
 std::string model_run_objection(const std::string& path) {
-  return fmt::format(
-      "{0} is the run of a model: `faultline why {1}` explains it, and `faultline model schedule "
-      "{1}` leads to whole brokers",
-      path, shell_quoted(path));
+  return fmt::format("{} is the run of a model, not of a cluster; `faultline why {}` explains it",
+                     path, shell_quoted(path));
 }
 
 bool is_recorded_run(const std::string& path) {

@@ -108,6 +108,7 @@ TEST(ModelVerbTest, a_violation_ends_with_the_next_command) {
       faultline({"model", "check", "two-phase-commit", "--variant", "hasty", "-o", run}).out,
       EndsWith("faultline why " + run + "\n"));
   EXPECT_EQ(faultline({"replay", run}).err, faultline({"run", run}).err);
+  EXPECT_THAT(faultline({"replay", run}).err, testing::Not(HasSubstr("model schedule")));
 }
 
 TEST(ModelVerbTest, steps_that_do_not_become_a_scenario_say_why_and_what_to_run_instead) {

@@ -74,13 +74,13 @@ class Shrinking(Case):
         text, test = self.shrink(DATED)
         self.assertIn("written_by", test)
         runs = self.seeds(test, f"{test.get('seed', 1) + 1}..{test.get('seed', 1) + 20}")
-        self.assertIn(f"also fails with {sum(run['report']['verdict'] == 'violated' for run in runs)} of 20 other seeds", text)
+        self.assertIn(f"also happens with {sum(run['report']['verdict'] == 'violated' for run in runs)} of 20 other seeds", text)
         command = shlex.split(re.search(r"(?s)warning .*faultline (check \S+ --seeds \S+)", text)[1])
         self.assertEqual(subprocess.run([FAULTLINE, *command], capture_output=True, check=False).returncode, 1)
 
     def test_a_robust_test_gets_no_warning(self):
         text, _ = self.shrink(scenario([shop(value_size="2kB", arrivals="even")], [], ["b1"], {"max.message.bytes": 500}, cluster=ALONE, time=2, expect={"refused_max": 0}))
-        self.assertIn("also fails with 20 of 20 other seeds", text)
+        self.assertIn("also happens with 20 of 20 other seeds", text)
         self.assertNotIn("warning", text)
 
     def test_what_ends_the_wait_behind_a_timeout_also_cures_the_small_scenario(self):
