@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>faultline</groupId>
   <artifactId>faultline-junit</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>5.10.5</version><scope>provided</scope>
