@@ -47,7 +47,9 @@ class Released(unittest.TestCase):
             self.assertGreater(len(events), 1000)
             self.assertTrue({"kind", "node"} <= json.loads(events[0]).keys(), events[0])
             sends = [json.loads(line)["payload"] for line in events if '"kind":"client.send_invoked"' in line]
-            self.assertEqual({(True, "")}, {(send["send_id"] > 0, send["key"]) for send in sends})  # version 3 has added the key
+            self.assertTrue(all(send["send_id"] > 0 for send in sends))
+            keys = {f"key-{number}" for number in range(5)} if run.parent.name == "de6395d2" else {""}  # version 3 added the key
+            self.assertEqual(keys, {send["key"] for send in sends})
             self.assertTrue(self.tool("why", run).strip())
             with tempfile.TemporaryDirectory() as folder:
                 page = pathlib.Path(folder) / "page.html"
