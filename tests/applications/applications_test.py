@@ -44,6 +44,16 @@ def play(seed: int, *options: str, program: str = COMMAND) -> "subprocess.Comple
                           capture_output=True, text=True, check=False, env={**os.environ, "NO_COLOR": "1"})
 
 
+def play_when_idle(seed: int, *options: str) -> "subprocess.CompletedProcess[str]":
+    """Cuts the power at the last acknowledgement before 5 s. If the broker has received a request but not answered it, aiokafka
+    waits until the records expire. At a fixed time, that would depend on how long the program takes to start."""
+    with tempfile.TemporaryDirectory() as folder:
+        play(seed, *options, "--no-try", "--out", f"{folder}/first.flrun")
+        acks = subprocess.check_output([FAULTLINE, "events", f"{folder}/first.flrun", "--kind", "client.send_acked", "--json"])
+    last = max(time for line in acks.splitlines() if (time := json.loads(line)["time_ns"]) < 5e9)
+    return play(seed, *options, "--set", f"faults.timeline.0.at={last}ns")
+
+
 def account(told: "subprocess.CompletedProcess[str]") -> dict[str, Any]:
     """Returns the program's account, from a run that held and in which the program ended with exit code 0."""
     assert told.returncode == 0, told.stdout + told.stderr
@@ -52,17 +62,17 @@ def account(told: "subprocess.CompletedProcess[str]") -> dict[str, Any]:
 
 class Application(unittest.TestCase):
     def test_it_is_told_what_a_power_loss_took(self) -> None:
-        felt = account(play(1, "--json", "--set", "expect.exit=0"))
+        felt = account(play_when_idle(1, "--json", "--set", "expect.exit=0"))
         self.assertEqual((felt["sent"], felt["acked"], felt["doubled"]), (500, 500, 0))
         self.assertGreater(felt["lost"], 0, "no ack had promised fsync")
         self.assertEqual(felt["read"], 500 - felt["lost"])
 
     def test_nothing_is_lost_where_each_record_is_flushed(self) -> None:
-        felt = account(play(1, "--json", "--set", "expect.exit=0", "--set", "topics.orders.config.flush.messages=1"))
+        felt = account(play_when_idle(1, "--json", "--set", "expect.exit=0", "--set", "topics.orders.config.flush.messages=1"))
         self.assertEqual((felt["acked"], felt["lost"], felt["read"]), (500, 0, 500))
 
     def test_what_it_prints_has_its_simulated_time(self) -> None:
-        lines = [line.split() for line in play(2, "--app-output", "-").stdout.splitlines() if " app  " in line]
+        lines = [line.split() for line in play_when_idle(2, "--app-output", "-").stdout.splitlines() if " app  " in line]
         said = {words[3]: (float(words[0]), int(words[4])) for words in lines if len(words) == 5}
         self.assertEqual(said["acked"][1], 500)
         self.assertGreater(said["read"][0], said["acked"][0])
