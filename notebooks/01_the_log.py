@@ -7,7 +7,7 @@
 # cells like this, from top to bottom.
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # A café writes each order into a book, one line below the other. Nobody writes between the lines, and nobody changes a
 # line once it is there. So each line can be identified by its number. The first line is number 0.

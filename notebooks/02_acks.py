@@ -4,7 +4,7 @@
 # *Twenty minutes. You have done [lesson 1](01_the_log.ipynb): a log, offsets, a producer, a broker.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The café has grown. It now gets a hundred orders per second, and the broker answers each one: "I have it." This answer
 # is called an **acknowledgement**, or **ack**. After the ack, everybody relies on the broker, and nobody sends the

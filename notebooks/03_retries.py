@@ -4,7 +4,7 @@
 # *Twenty minutes. You have done lessons [1](01_the_log.ipynb) and [2](02_acks.ipynb): offsets and acks.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # A waiter calls into the kitchen: "One soup!" The kitchen is noisy, and he hears no answer. Did the cook hear him? He
 # cannot know. If he calls again, there may be two soups. If he does not, there may be none.

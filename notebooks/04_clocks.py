@@ -5,7 +5,7 @@
 # consumers.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # Ann orders tea. A tenth of a second later, Bob orders cake. There is only one tea left, and only one cake, so
 # everybody wants to know: who was first?

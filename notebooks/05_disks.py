@@ -4,7 +4,7 @@
 # *Twenty-five minutes. You have done [lesson 2](02_acks.ipynb): the page cache, fsync and `flush.messages`.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # Since the power failure, the café has been careful. With `flush.messages: 1` the broker calls fsync for each order,
 # and sends the ack only when the disk has confirmed the data. What can go wrong now?

@@ -4,7 +4,7 @@
 # *Twenty-five minutes. You need a little Python, but none of the earlier lessons.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # Three friends want to go out for dinner, but only together, because nobody wants to sit in the restaurant alone. They
 # cannot talk to each other. They can only write letters to Ann. So they agree on these rules:

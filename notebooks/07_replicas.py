@@ -5,7 +5,7 @@
 # 6](06_model_checker.ipynb) helps, too.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # One broker is not enough for the café any more, because nobody can order when it is down. Now there are three: `b1`,
 # `b2` and `b3`. Each of them has a copy of the log, called a **replica**. The number of replicas, here three, is

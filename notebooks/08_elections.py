@@ -4,7 +4,7 @@
 # *Twenty-five minutes. You have done [lesson 7](07_replicas.ipynb): leaders, followers and epochs.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The leader is dead. Who takes over? The others can only send messages, which may be late or get lost. If two brokers
 # both believe that they are the leader, both write at the same offset, and there are two different logs.

@@ -5,7 +5,7 @@
 # duplicates.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # One cook cannot keep up with all the orders, so there are five. They form a **consumer group**: each partition belongs
 # to exactly one of them, and together they read everything. So two cooks never work on the same order.

@@ -4,7 +4,7 @@
 # *Twenty-five minutes. You have done [lesson 7](07_replicas.ipynb): replicas and `min.insync.replicas`.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The café has become a chain with six brokers. They are in three cabinets, called **racks**, with two brokers in each.
 # Each rack has a single plug. If a rack loses power, both of its brokers are down.

@@ -5,7 +5,7 @@
 # differ.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The café now has a garden, and the boss wants to know how busy it is: how many orders are taken every ten seconds? So
 # a program reads the orders as they arrive, and counts them in **windows**: seconds 0 to 10, seconds 10 to 20, and so

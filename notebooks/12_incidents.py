@@ -4,7 +4,7 @@
 # *Twenty minutes. You have done [lesson 7](07_replicas.ipynb): replicas, and what an ack guarantees.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The phone rings. This café has three brokers, and this morning one of them failed. It came back, and everything
 # seemed fine. But 900 orders are missing, and for each of them the till had printed “written”.
@@ -41,11 +41,11 @@ lesson.predicted(my_guess, lost_in(morning("died")), "orders")
 # The other two brokers copy each order within milliseconds. When a broker simply dies, there is hardly anything that
 # only it had.
 #
-# So the owner's story is wrong. It fits the log, but not the damage. **A story must also explain how much is missing.**
+# So the owner's theory is wrong. It fits the log, but not the damage. **A theory must also explain how much is missing.**
 #
-# ## Exercise 1: three stories
+# ## Exercise 1: three theories
 #
-# Which of these stories lose orders?
+# Which of these theories lose orders?
 #
 # - `"died"`: broker 1 died, and came back with an empty disk.
 # - `"cut off"`: the network between broker 1 and the others was broken, but the till could still reach broker 1.
@@ -72,7 +72,7 @@ lesson.check("how_long", answer)
 
 # %% [markdown]
 # Now look at the logs again. The time between the first and the last line should be about as long. If it were much
-# shorter, this story would be wrong, too.
+# shorter, this theory would be wrong, too.
 #
 # ## Exercise 3: never again
 #
@@ -110,7 +110,7 @@ questions(lesson=12)
 # ## What you know now
 #
 # - A line in a log is not always the cause. It only shows what a program noticed.
-# - To find the right story, ask how much is missing, and what did *not* happen.
+# - To find the right theory, ask how much is missing, and what did *not* happen.
 # - You can trust a cause if you can reproduce the damage with it, and if a setting prevents it.
 #
 # The program can do this with real logs, too: `faultline reproduce lost FILES --amount 90s`.

@@ -4,7 +4,7 @@
 # *Twenty minutes. You have done lesson [9](09_groups.ipynb): consumer groups.*
 
 # %% [markdown]
-# ## The story
+# ## The situation
 #
 # The restaurant has two printers for orders, which are two partitions. On Friday evening there are 35 orders per second,
 # and a cook needs a tenth of a second for each. So the boss calls five cooks.

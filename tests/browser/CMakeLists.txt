@@ -4,7 +4,7 @@
 foreach(test bundle colours page_layout page_project release)
   faultline_script_test(browser.${test} run.py ${test}.test.mjs ${faultline} LABELS browser TIMEOUT 300)
 endforeach()
-foreach(test page planner playground playground_groups playground_questions playground_story playground_tabs)
+foreach(test page planner playground playground_groups playground_questions playground_tabs playground_tour)
   set(alone LABELS browser TIMEOUT 300 PROPERTIES RUN_SERIAL ON)
   faultline_script_test(browser.${test} run.py ${test}.test.mjs ${faultline} ${alone})
   faultline_script_test(browser.${test}_in_firefox run.py ${test}.test.mjs ${faultline} firefox ${alone})

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Recounts what the story about groups shows, without its code. The native program repeats the run. Committed offsets and
+// Recounts what the tour about groups shows, without its code. The native program repeats the run. Committed offsets and
 // ends come from the brokers' metrics, reads from the fetched records, and keys from a partitioner written here.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

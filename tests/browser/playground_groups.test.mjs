@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Goal: the story about groups shows what really happens, its links restore it, and it works on a projector, on a phone and by
+// Goal: the tour about groups shows what really happens, its links restore it, and it works on a projector, on a phone and by
 // keyboard. Method: a headless Chromium, or Firefox if the variable FIREFOX names it; group_recount.mjs checks the numbers.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -72,7 +72,7 @@ test("each link of a downloaded page opens a part of that page", async () => {
   assert.match(await page.evaluate(`document.querySelector("dialog[open]").textContent`), /faultline layout page/);
   await page.evaluate(`document.querySelector("dialog[open]").close()`);
   for (const link of links) {
-    const view = link === "#questions" ? "course" : /^#(groups|play|question)/.exec(link)?.[1] ?? "story";
+    const view = link === "#questions" ? "course" : /^#(groups|play|question)/.exec(link)?.[1] ?? "tour";
     await page.evaluate(`new Promise((done) => { addEventListener("hashchange", () => done(), { once: true }); location.hash = "${link}"; })`);
     assert.equal(await page.evaluate("document.body.dataset.view"), view, link);
   }

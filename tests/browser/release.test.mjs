@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Goal: docs/index.html, the page that new users open first, begins with its story. Its cluster is
+// Goal: docs/index.html, the page that new users open first, begins with its tour. Its cluster is
 // the one of the commit that it names, so the page changes only when `./dev release` writes it.
 // Method: extract the module from the page and run the demo, whose fingerprint is in the README of
-// that commit. Read the story in a headless Chromium, and in Firefox if the variable FIREFOX names
+// that commit. Read the tour in a headless Chromium, and in Firefox if the variable FIREFOX names
 // it.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -42,7 +42,7 @@ test("the planner, to which it links when it is published, is beside it", () => 
 test("it is no larger than a photograph", () => assert.ok(text.length <= 4e6, `${text.length} bytes`));
 
 for (const [width, height] of [[1400, 900], [400, 800]]) {
-  test(`it begins with the story at ${width} pixels`, { skip: !hasBrowser && "no browser" }, async () => {
+  test(`it begins with the tour at ${width} pixels`, { skip: !hasBrowser && "no browser" }, async () => {
     const page = await browser.open(file, { width, height });
     const says = (text) => page.until(`document.querySelector("#say").textContent.includes(${JSON.stringify(text)})`, 60_000);
     await says("A waiter sends an order");

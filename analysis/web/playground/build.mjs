@@ -14,7 +14,7 @@ const bundle = bundler(modules);
 const unindented = (...path) => readFileSync(join(...path), "utf8").replace(/^ +/gm, "");  // only programs read these texts
 const read = (...path) => unindented(scenarios, ...path).replace(/^(?:\/\/|"\$schema": ).*\n/gm, "");
 const questions = JSON.parse(read("stories", "stories.json"))
-  .map(({ holds, file, ...story }) => ({ ...story, name: file.replace(".json", ""), scenario: read("stories", file) }));
+  .map(({ holds, file, ...question }) => ({ ...question, name: file.replace(".json", ""), scenario: read("stories", file) }));
 const notebooks = join(scenarios, "..", "notebooks");
 const lessons = readdirSync(notebooks).filter((file) => /^\d\d_.*\.py$/.test(file)).sort()
   .map((file) => ({ title: /^# # (.*)/m.exec(unindented(notebooks, file))[1], file: file.replace(".py", ".ipynb") }));

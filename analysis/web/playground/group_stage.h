@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // GroupStage: one consumer group, according to the events of its clients: which consumer reads each
-// partition, how far it is, and what became of each record. The story about groups shows all of it;
+// partition, how far it is, and what became of each record. The tour about groups shows all of it;
 // the stage shows the offsets and the members.
 #pragma once
 

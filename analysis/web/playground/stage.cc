@@ -22,14 +22,14 @@ using scenarios::ClientType;
 
 bool is_own_topic(std::string_view topic) { return topic.starts_with("__"); }
 
-Json story_json(const std::vector<report::JournalLine>& lines, int64_t begin_ns) {
-  Json story = Json::array();
+Json journal_json(const std::vector<report::JournalLine>& lines, int64_t begin_ns) {
+  Json journal = Json::array();
   for (const report::JournalLine& line : lines)
-    story.push_back({{"time", line.time_ns - begin_ns},
-                     {"injected", line.injected},
-                     {"storage", line.storage},
-                     {"clients", line.clients}});
-  return story;
+    journal.push_back({{"time", line.time_ns - begin_ns},
+                       {"injected", line.injected},
+                       {"storage", line.storage},
+                       {"clients", line.clients}});
+  return journal;
 }
 
 Json moves_json(const auto& moves) {
@@ -66,7 +66,7 @@ bool is_active_controller(const check::CheckSuite& run, int32_t node) {
 Stage::Stage(const scenarios::Scenario& scenario)
     : logs_(report::write_back_after_ns(scenario)),
       captions_(scenario),
-      fits_group_story_(GroupStage::fits(scenario)) {
+      fits_group_tour_(GroupStage::fits(scenario)) {
   const std::map<std::string, NodeId> nodes = scenarios::number_nodes(scenario);
   for (const scenarios::Broker& node : scenario.cluster.nodes())
     brokers_[nodes.at(node.id).value].name = node.id;
@@ -92,7 +92,7 @@ void Stage::on_event(const sim::EventView& event) {
   node_ = event.header.node;
   time_ns_ = event.header.time_ns;
   logs_.on_event(event);
-  story_.on_event(event);
+  journal_.on_event(event);
   captions_.on_event(event);
   records_.on_event(event);
   keys_.on_event(event);
@@ -369,7 +369,7 @@ auto Stage::client_json(int32_t node, int64_t now_ns) const {
 }
 
 std::optional<std::string> Stage::show_group(int64_t begin_ns) const {
-  if (!fits_group_story_ || groups_.empty()) return std::nullopt;
+  if (!fits_group_tour_ || groups_.empty()) return std::nullopt;
   return groups_.begin()->second.show(keys_, begin_ns);
 }
 
@@ -399,7 +399,7 @@ std::string Stage::show(const scenarios::Session& session) {
   shown["waits"] = Json::array();
   for (const Caption& wait : captions_.at(session.checks(), begin_ns + session.now().ns))
     shown["waits"].push_back({{"text", wait.text}, {"left", wait.left_ns}});
-  shown["story"] = story_json(story_.lines(), begin_ns);
+  shown["journal"] = journal_json(journal_.lines(), begin_ns);
   return shown.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 

@@ -31,7 +31,7 @@ class Stage final : public sim::EventObserver {
   void on_event(const sim::EventView& event) override;
   // Returns a JSON object, which src/scene.ts describes.
   std::string show(const scenarios::Session& session);
-  // Returns what the story about groups shows, or nothing if the scenario does not fit it.
+  // Returns what the tour about groups shows, or nothing if the scenario does not fit it.
   std::optional<std::string> show_group(int64_t begin_ns) const;
 
  private:
@@ -116,11 +116,11 @@ class Stage final : public sim::EventObserver {
   std::map<std::pair<int32_t, int64_t>, Partition> sends_;  // sends that have had no answer yet
   std::map<std::tuple<std::string, std::string, std::string>, Move> moves_;
   report::LogLines logs_;
-  report::Journal story_;
+  report::Journal journal_;
   Captions captions_;
   RecordKeys keys_;
   std::map<std::string, GroupStage> groups_;  // by group.id
-  const bool fits_group_story_;
+  const bool fits_group_tour_;
 };
 
 }  // namespace faultline::playground

@@ -23,7 +23,7 @@ LOGS = {
     "producer.properties": "acks=1\nmetadata.max.age.ms=3600000\n",
 }
 MISSING = 900
-STORIES = {
+THEORIES = {
     "died": "Broker 1 died at second 20 and came back with an empty disk",
     "cut off": "Broker 1 was cut off from the other brokers from second 20 to second 80. The café could still reach it",
     "tired": "Broker 1 was frozen from second 20 to second 24",
@@ -78,16 +78,16 @@ def power_fails_with_kafka() -> None:
 
 @lesson.exercise
 def stories(answer: Data) -> Judged:
-    named = names(answer, STORIES, "one or more stories")
-    for story, words in STORIES.items():
-        run = fl.run(morning(story))
+    named = names(answer, THEORIES, "one or more theories")
+    for theory, words in THEORIES.items():
+        run = fl.run(morning(theory))
         lost = run.account["cafe"]["lost"]
         drawn = draw(run, "replicas")
-        if story in named and not lost:
+        if theory in named and not lost:
             return wrong(f"{words}. We simulated this, and no order is lost: the other brokers had them all. When does one "
                          "broker have orders that no other has?", drawn)
-        if story not in named and lost:
-            return wrong(f"One story is missing from your list, and it loses {lost} orders.", drawn)
+        if theory not in named and lost:
+            return wrong(f"One theory is missing from your list, and it loses {lost} orders.", drawn)
     return right("When a leader simply dies, hardly anything is lost, because the others copy each order within milliseconds. A "
                  "leader that is cut off still says “I have it”, but nobody copies its orders.")
 

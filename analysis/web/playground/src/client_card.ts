@@ -23,7 +23,7 @@ export class ClientCard {
   private readonly values = new Map<string, HTMLElement>();
 
   constructor({ name, writes, member }: Client) {
-    const person = find(writes ? "waiter" : "kitchen").querySelector(".figure")!;  // from the story
+    const person = find(writes ? "waiter" : "kitchen").querySelector(".figure")!;  // from the tour
     const role = writes ? " writes" : member === undefined ? " reads" : ` in group ${member.group}`;
     this.element.append(person.cloneNode(true), make("h3", {}, make("b", {}, name), role), this.counts, this.hears);
   }

@@ -6,7 +6,7 @@ import { EndingView } from "./ending.js";
 import type { About, Answer, Click, Ending, Opening, Scene } from "./scene.js";
 import { settingsOf, standing, Switch, Wishes } from "./settings.js";
 import { Stage } from "./stage.js";
-import { hasLeader } from "./story/picture.js";
+import { hasLeader } from "./tour/picture.js";
 
 const STEP_MS_MAX = 320;  // limit for a frame that is late
 const LINES_MAX = 12;
@@ -37,7 +37,7 @@ export class Controls {
   private scene!: Scene;
   private clicks: Click[] = [];
   private reached = 0;
-  private isShown = false;  // else the cluster belongs to a story
+  private isShown = false;  // else the cluster belongs to a tour
   private run = 0;          // counts the runs, so that nothing meant for one reaches the next
   private playing = false;
   private busy: Promise<unknown> = Promise.resolve();
@@ -179,7 +179,7 @@ export class Controls {
     this.stage.draw(this.scene, this.waiting(now), is_live);
     this.drawLoss();
     this.drawWaits();
-    this.drawStory();
+    this.drawJournal();
     if (this.scene.stopped !== "") this.note(this.scene.stopped);
     this.watcher.see(now, this.about.until);
   }
@@ -205,8 +205,8 @@ export class Controls {
     say(now, texts.join("; "));
   }
 
-  private drawStory(): void {
-    const lines = this.scene.story.filter((line) => line.time >= 0).slice(-LINES_MAX).reverse();
+  private drawJournal(): void {
+    const lines = this.scene.journal.filter((line) => line.time >= 0).slice(-LINES_MAX).reverse();
     // Whether a shorter log lacks acknowledged records is known only when its broker leads again.
     const effect = (text: string): string => text === NO_LOSS && !hasLeader(this.scene) ? "" : text;
     const told = lines.map((line) => [this.timeText(line.time), [line.injected, line.storage, effect(line.clients)].filter((text) => text !== "").join(" · ")] as const);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A record in a log, as the controls and the story about groups draw it: its key, and its offset below.
+// A record in a log, as the controls and the tour about groups draw it: its key, and its offset below.
 import { make, resize, say } from "./dom.js";
 
 // A group's offsets in a partition. Each name is also the class that draws its mark.

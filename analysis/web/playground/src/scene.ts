@@ -39,7 +39,7 @@ export interface JournalLine { time: number; injected: string; storage: string; 
 export interface Scene {
   begin: number;  // start of the scenario, in the time of a report
   now: number; stopped: string;
-  brokers: Broker[]; clients: Client[]; offsets: GroupOffsets[]; moves: Move[]; waits: Wait[]; story: JournalLine[];
+  brokers: Broker[]; clients: Client[]; offsets: GroupOffsets[]; moves: Move[]; waits: Wait[]; journal: JournalLine[];
 }
 
 export interface PlannedFault { at: number; kind: string; node: string }

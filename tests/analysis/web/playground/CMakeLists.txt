@@ -7,5 +7,5 @@ faultline_test(
   DEPS faultline_play faultline_playground faultline_scenarios faultline_test_places
   PRIVATE_LIBS nlohmann_json::nlohmann_json
   LABELS unit sim)
-faultline_script_test(playground.stories_are_true stories_test.py ${faultline} LABELS sim)
+faultline_script_test(playground.questions_match_their_runs questions_test.py ${faultline} LABELS sim)
 faultline_script_test(playground.cafe_is_true cafe_test.py ${faultline} LABELS sim)

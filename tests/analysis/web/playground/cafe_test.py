@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: the page's story gives the latencies of a busy café correctly. cafe_test.py FAULTLINE
+"""Goal: the page's tour gives the latencies of a busy café correctly. cafe_test.py FAULTLINE
 
 All its other numbers come from the runs that the page itself makes.
 """
@@ -24,8 +24,8 @@ def median_ms(*settings: str) -> float:
 
 
 class Cafe(unittest.TestCase):
-    def test_the_story_knows_what_the_disk_costs(self) -> None:
-        steps = (PLAYGROUND / "src" / "story" / "steps.ts").read_text(encoding="utf-8")
+    def test_the_tour_knows_what_the_disk_costs(self) -> None:
+        steps = (PLAYGROUND / "src" / "tour" / "steps.ts").read_text(encoding="utf-8")
         told = re.search(r"BUSY = \{ memory_ms: (\d+), disk_ms: (\d+) \}", steps)
         assert told is not None
         self.assertEqual(int(told[1]), round(median_ms()))

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Board: draws a moment of the story about groups: brokers, partitions, consumers, timeline and totals.
+// Board: draws a moment of the tour about groups: brokers, partitions, consumers, timeline and totals.
 import { figure, find, make, resize, say, secondsText } from "../dom.js";
 import type { Broker, Scene } from "../scene.js";
 import { Group, isRunning, lagOf, skippedOf, spansOf } from "./group.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The chapters of the story about groups. Each is a setup with a question; only the run shows the answer.
+// The chapters of the tour about groups. Each is a setup with a question; only the run shows the answer.
 import type { Setup } from "./setup.js";
 
 export interface Chapter { id: string; title: string; text: string; setup: Setup }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The story about groups: simulates a setup, passes on what the user does, and keeps the address up to date. It moves in whole
+// The tour about groups: simulates a setup, passes on what the user does, and keeps the address up to date. It moves in whole
 // milliseconds, so that a link repeats the run exactly.
 import type { Cluster } from "../cluster.js";
 import { find, make, say, secondsText } from "../dom.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Setup: everything that the user has chosen and done in the story about groups, and the run that results from it.
+// Setup: everything that the user has chosen and done in the tour about groups, and the run that results from it.
 import type { Opening } from "../scene.js";
 
 export const CONSUMERS = ["c1", "c2", "c3", "c4", "c5", "c6"];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How each run of the story ended, side by side.
+// How each run of the tour ended, side by side.
 import { make } from "../dom.js";
 import type { RunName } from "./cafe.js";
 import { ORDERS, Picture } from "./picture.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the story shows of a run: what became of each of the first orders, in every order book and in the kitchen.
+// What the tour shows of a run: what became of each of the first orders, in every order book and in the kitchen.
 import type { Broker, Client, Log, Scene } from "../scene.js";
 
 export const ORDERS = 12;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The story: goes from step to step, for buttons, keys and addresses. A new step ends the one that is playing.
+// The tour: goes from step to step, for buttons, keys and addresses. A new step ends the one that is playing.
 import type { Cluster } from "../cluster.js";
 import { find, say } from "../dom.js";
 import type { Opening } from "../scene.js";
@@ -14,7 +14,7 @@ import { Stopped, Telling } from "./telling.js";
 
 const FULL_MS = 600;  // before the plug is pulled for a reader who did not wait
 
-export class Story {
+export class Tour {
   private readonly cafe: Cafe;
   private readonly floor: Floor;
   private readonly results = new Results();

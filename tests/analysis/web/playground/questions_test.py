@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Goal: the questions of the playground match their runs. stories_test.py FAULTLINE
+"""Goal: the questions of the playground match their runs. questions_test.py FAULTLINE
 
 Each question lists conditions for the accounts that `faultline run --json` prints, and for facts that are counted here from the
 run's events. Its reason may use only numbers that the accounts contain.
@@ -18,7 +18,7 @@ from typing import Any
 
 ROOT = pathlib.Path(__file__).resolve().parents[4]
 FOLDER = ROOT / "scenarios" / "stories"
-STORIES = json.loads((FOLDER / "stories.json").read_text(encoding="utf-8"))
+QUESTIONS = json.loads((FOLDER / "stories.json").read_text(encoding="utf-8"))
 COMPARISONS = {"==": operator.eq, ">": operator.gt, "<": operator.lt}
 FAULTLINE = "faultline"
 # The addresses #question=1 to #question=10 of release 0.6.0.
@@ -73,49 +73,49 @@ def simulate(file: pathlib.Path) -> tuple[dict[str, Any], dict[str, Any]]:
     return account, facts_of(events, int(seconds))
 
 
-class Stories(unittest.TestCase):
+class Questions(unittest.TestCase):
     def test_begin_with_the_basics_keep_their_numbers_and_use_every_file(self) -> None:
-        self.assertEqual([story["chapter"] for story in STORIES], ["basics"] * 11 + ["failures"] * 11)
-        self.assertEqual([story["file"] for story in STORIES[11:21]], [f"{name}.json" for name in NUMBERED])
+        self.assertEqual([question["chapter"] for question in QUESTIONS], ["basics"] * 11 + ["failures"] * 11)
+        self.assertEqual([question["file"] for question in QUESTIONS[11:21]], [f"{name}.json" for name in NUMBERED])
         files = {path.name for path in FOLDER.glob("*.json")} - {"stories.json"}
-        self.assertEqual({story["file"] for story in STORIES}, files)
+        self.assertEqual({question["file"] for question in QUESTIONS}, files)
 
     def test_are_true_of_their_runs(self) -> None:
-        for story in STORIES:
-            with self.subTest(story["file"]):
-                account, facts = simulate(FOLDER / story["file"])
-                for claim in story["holds"]:
+        for question in QUESTIONS:
+            with self.subTest(question["file"]):
+                account, facts = simulate(FOLDER / question["file"])
+                for claim in question["holds"]:
                     path, comparison, wanted = claim.split(" ", 2)
                     found = value_at(account | facts, path)
                     self.assertTrue(COMPARISONS[comparison](found, json.loads(wanted)), f"{claim}: it is {found}")
-                for path in re.findall(r"\{([^}]+)\}", story["reason"]):
+                for path in re.findall(r"\{([^}]+)\}", question["reason"]):
                     self.assertIsInstance(value_at(account, path), (int, float), path)
 
     def test_say_so_if_they_have_separate_controllers(self) -> None:
-        apart = [story for story in STORIES if '"controllers"' in (FOLDER / story["file"]).read_text(encoding="utf-8")]
+        apart = [question for question in QUESTIONS if '"controllers"' in (FOLDER / question["file"]).read_text(encoding="utf-8")]
         self.assertTrue(apart)
-        for story in apart:
-            self.assertIn("controller", story["question"], story["file"])
+        for question in apart:
+            self.assertIn("controller", question["question"], question["file"])
 
     def test_bring_steps_of_one_sentence_if_their_run_has_no_fault(self) -> None:
-        for story in STORIES:
-            with self.subTest(story["file"]):
-                self.assertTrue("steps" in story or '"faults"' in (FOLDER / story["file"]).read_text(encoding="utf-8"))
-                times = [step["at"] for step in story.get("steps", ())]
+        for question in QUESTIONS:
+            with self.subTest(question["file"]):
+                self.assertTrue("steps" in question or '"faults"' in (FOLDER / question["file"]).read_text(encoding="utf-8"))
+                times = [step["at"] for step in question.get("steps", ())]
                 self.assertEqual(times, sorted(set(times)))
-                for step in story.get("steps", ()):
+                for step in question.get("steps", ()):
                     self.assertRegex(step["text"], r"^[^.]+\.$")
 
     def test_have_one_right_answer_of_several(self) -> None:
-        for story in STORIES:
-            self.assertIn(story["right"], range(len(story["answers"])), story["file"])
-            self.assertGreater(len(story["answers"]), 1)
+        for question in QUESTIONS:
+            self.assertIn(question["right"], range(len(question["answers"])), question["file"])
+            self.assertGreater(len(question["answers"]), 1)
 
     def test_are_named_and_opened_by_the_lessons_that_they_name(self) -> None:
         lessons = {int(path.name[:2]): path.read_text(encoding="utf-8") for path in (ROOT / "notebooks").glob("[0-9][0-9]_*.py")}
-        self.assertLessEqual({story["lesson"] for story in STORIES}, lessons.keys())
+        self.assertLessEqual({question["lesson"] for question in QUESTIONS}, lessons.keys())
         for number, text in lessons.items():
-            titles = [story["title"] for story in STORIES if story["lesson"] == number]
+            titles = [question["title"] for question in QUESTIONS if question["lesson"] == number]
             section = text.partition("# ## Watch it happen\n")[2].partition("# %%")[0]
             self.assertEqual(re.findall(r"^# - (.+)", section, re.MULTILINE), titles, f"lesson {number}")
             self.assertEqual(f"questions(lesson={number})" in text, bool(titles), f"lesson {number}")

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The steps of the story. A sentence never gives the end away: while a step plays, it says what happens, and the outcome only
+// The steps of the tour. A sentence never gives the end away: while a step plays, it says what happens, and the outcome only
 // when it can be seen. All numbers come from the runs, except those of BUSY.
 import { make } from "../dom.js";
 import type { RunName } from "./cafe.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Goal: somebody who does not know Kafka can follow the story of the playground, with a mouse, with keys and on a phone,
+// Goal: somebody who does not know Kafka can follow the tour of the playground, with a mouse, with keys and on a phone,
 // and a teacher can send the address of each of its parts. Method: read it in a headless Chromium, and in Firefox if the
 // variable FIREFOX names it. The numbers come from the cluster in the page.
 import assert from "node:assert/strict";
@@ -11,7 +11,7 @@ import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 const { Browser } = await import(process.env.FIREFOX ? "./firefox.mjs" : "./browser.mjs");
-const folder = mkdtempSync(join(tmpdir(), "faultline-story-"));
+const folder = mkdtempSync(join(tmpdir(), "faultline-tour-"));
 const file = join(folder, "page.html");
 const questions = JSON.parse(readFileSync(join(dirname(fileURLToPath(import.meta.url)), "../../scenarios/stories/stories.json"), "utf8"));
 let browser;
@@ -39,7 +39,7 @@ const count = (page, selector) => page.evaluate(`document.querySelectorAll(${JSO
 const fits = async (page) => assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "the page is wider than the window");
 
 for (const [width, height] of [[1400, 900], [400, 800]]) {
-  test(`the story shows what was lost, why, and what would have saved it, at ${width} pixels`, async () => {
+  test(`the tour shows what was lost, why, and what would have saved it, at ${width} pixels`, async () => {
     const page = await browser.open(file, { width, height, hash: "#order" });
     await says(page, "A waiter sends an order");
     await page.until(`document.querySelector(".speech").textContent === "“Got it.”"`);
@@ -109,7 +109,7 @@ test("a step that needs others can be opened by its address", async () => {
   await page.close();
 });
 
-test("a reader who skips the story sees its results", async () => {
+test("a reader who skips the tour sees its results", async () => {
   const page = await browser.open(file, { width: 400, height: 800, hash: "#end" });
   await page.until(`document.querySelectorAll("#results .bad").length === 2`, 60_000);
   await says(page, "These were real runs.");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a step of the story can do: say something, show a picture, let orders fly, wait, and run the café. A hurried telling
+// What a step of the tour can do: say something, show a picture, let orders fly, wait, and run the café. A hurried telling
 // shows only its last state.
 import type { Cafe, RunName } from "./cafe.js";
 import { Floor, Look, PLAIN } from "./floor.js";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The live run behind the pictures of the story: a cluster of one or three order books, a waiter and a kitchen.
+// The live run behind the pictures of the tour: a cluster of one or three order books, a waiter and a kitchen.
 import type { Cluster } from "../cluster.js";
 import type { Answer, Opening, Scene } from "../scene.js";
 import { Picture, pictureOf } from "./picture.js";
@@ -39,7 +39,7 @@ export class Cafe {
   async until(telling: Telling, holds: (scene: Scene) => boolean): Promise<Picture> {
     const latest = this.scene.now + LONGEST_NS;
     while (!holds(this.scene)) {
-      if (this.scene.now >= latest) throw new Error("The run is not as the story expects.");
+      if (this.scene.now >= latest) throw new Error("The run is not as the tour expects.");
       this.take(await this.cluster.ask({ verb: "go", to: this.scene.now + LOOK_NS }));
       telling.check();
     }
