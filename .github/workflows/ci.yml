@@ -12,7 +12,7 @@ jobs:
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
         run: echo "stages=$(.ci/run --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
   stage:
@@ -35,10 +35,10 @@ jobs:
       CCACHE_DIR: /ccache
       CCACHE_MAXSIZE: 300M  # GitHub keeps 10 GB for all stages together
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # tests and lint need earlier commits
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: /ccache
           key: ccache/${{ matrix.stage }}/${{ github.sha }}
@@ -59,14 +59,14 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
       - run: pip install docs/*-py3-none-any.whl
       - run: faultline init my.yaml --template broker-dies
       - run: faultline run my.yaml --no-try | grep -Eo 'fingerprint [0-9a-f]{32}' >fingerprint.txt
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: fingerprint-${{ matrix.system }}
           path: fingerprint.txt
@@ -74,7 +74,7 @@ jobs:
     needs: wheel
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: fingerprint-*
       - run: test "$(cat fingerprint-*/fingerprint.txt | tr -d '\r' | sort -u | wc -l)" -eq 1
