@@ -122,9 +122,9 @@ demo_of_wheel() {
   say "Faultline cannot be compiled here, so this is the demo of the portable wheel: the last release, not the sources of this checkout"
   [[ -e $wheel ]] || die "$wheel is missing"
   if [[ $(cat $folder/installed 2>/dev/null) != "$PWD/$wheel" ]]; then  # an environment cannot be moved
-    for python in python3 python python3.{15,14} ''; do
-      [[ -n $python ]] || die "the wheel needs Python 3.14 or later; docs/index.html needs only a browser"
-      "$python" -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null && break
+    for python in python3 python python3.{15,14,13} ''; do
+      [[ -n $python ]] || die "the wheel needs Python 3.13 or later; docs/index.html needs only a browser"
+      "$python" -c 'import sys; sys.exit(sys.version_info < (3, 13))' 2>/dev/null && break
     done
     say "installing $wheel into $folder (log: $folder.log)"
     mkdir -p build

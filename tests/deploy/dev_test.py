@@ -127,7 +127,7 @@ class Dev(unittest.TestCase):
         (self.tree / "docs").symlink_to(ROOT / "docs")
         self.assertRegex(self.dev("demo", packages="conda"), r"expected apt, conda-forge or none\n\Z")
         self.fake("python3", "exit 1")
-        self.assertIn("needs Python 3.14 or later", self.dev("demo", packages=""))
+        self.assertIn("needs Python 3.13 or later", self.dev("demo", packages=""))
         self.fake("show", 'echo "$0" "$@"')
         self.programs.joinpath("ln").symlink_to(str(shutil.which("ln")))
         self.fake("python3.15", '[ "$2" != venv ] || for name in python faultline; do mkdir -p $4/bin; ln -s $PATH/show $4/bin/$name; done')
