@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/harness/schema/outline.h"
 #include "scenarios/harness/schema/suggest.h"
 
 namespace faultline::scenarios {
@@ -103,6 +104,22 @@ JsonValue value_of(std::string_view text, Place place) {
   return {.type = JsonType::kString, .text = std::string(text), .place = place};
 }
 
+// Returns the key for which a bare value at this path is short, as "held" is for the `verdict` of
+// `expect`. Returns an empty text if there is none.
+std::string shorthand_at(std::span<const PathStep> steps) {
+  const OutlineKey root = outline();
+  const OutlineKey* key = &root;
+  bool needs_item = false;  // `key` is a list or a map, and the next step selects one of its items
+  for (const PathStep& step : steps) {
+    if (std::exchange(needs_item, false)) continue;
+    const auto found = std::ranges::find(key->keys, step.key, &OutlineKey::name);
+    if (found == key->keys.end()) return {};
+    key = &*found;
+    needs_item = key->kind == KeyKind::kList || key->kind == KeyKind::kMap;
+  }
+  return needs_item ? "" : key->shorthand;
+}
+
 class Walker {
  public:
   Walker(std::string_view path, Place at, Report& report) : path_(path), at_(at), report_(report) {}
@@ -111,6 +128,8 @@ class Walker {
   // `may_add` is set. Returns null after reporting an error.
   JsonValue* follow(JsonValue& from, const PathStep& step, bool may_add) {
     may_add_ = may_add;
+    if (step.kind == PathStep::Kind::kKey) expand(from);
+    taken_.push_back(step);
     switch (step.kind) {
       case PathStep::Kind::kKey: return key(from, step);
       case PathStep::Kind::kIndex: return index(from, step);
@@ -120,14 +139,18 @@ class Walker {
   }
 
  private:
+  // Replaces a bare value with the object that it is short for.
+  void expand(JsonValue& value) const {
+    if (value.type != JsonType::kString && value.type != JsonType::kInteger) return;
+    if (const std::string key = shorthand_at(taken_); !key.empty())
+      value = {
+          .type = JsonType::kObject, .members = {{key, value.place, value}}, .place = value.place};
+  }
+
   JsonValue* key(JsonValue& from, const PathStep& step) {
     if (from.type == JsonType::kArray) return item(from, step);
     // Created by the previous step.
     if (from.type == JsonType::kNull) from.type = JsonType::kObject;
-    // The name of a file is short for a connector with only that key.
-    if (from.type == JsonType::kString && step.key == "config" && path_.contains("connectors"))
-      from = {
-          .type = JsonType::kObject, .members = {{"file", from.place, from}}, .place = from.place};
     if (from.type != JsonType::kObject) return refuse(step, from, "has no keys");
     if (JsonMember* found = from.find(step.key)) return &found->value;
     const Place place = place_of(step);
@@ -197,6 +220,7 @@ class Walker {
   Place at_;
   Report& report_;
   bool may_add_ = false;
+  std::vector<PathStep> taken_;
 };
 
 // Removes the next step from `steps`, and returns it. If `from` has no such key, but one that

@@ -42,6 +42,17 @@ TEST(Override, a_path_makes_what_is_missing) {
   EXPECT_EQ(outcome.scenario.faults.timeline[0].node, "b1");
 }
 
+TEST(Override, a_key_can_be_added_to_a_short_form) {
+  const auto outcome = parse({"expect=unknown", "expect.harm_needs_cause=true",
+                              R"(cluster.brokers=["b1", "b2"])", "cluster.brokers.b2.rack=east"});
+  ASSERT_TRUE(outcome.ok()) << outcome.to_string();
+  EXPECT_EQ(outcome.scenario.expect.verdict, Verdict::kUnknown);
+  EXPECT_TRUE(outcome.scenario.expect.harm_needs_cause);
+  EXPECT_EQ(outcome.scenario.cluster.brokers.at(1).rack, "east");
+  EXPECT_TRUE(
+      parse({"cluster.brokers=2", "cluster.brokers.b2.rack=a"}).to_string().contains("no keys"));
+}
+
 TEST(Override, the_name_of_an_existing_topic_may_have_dots) {
   const auto dotted = parse({"topics.a.b.partitions=7", "topics.a.b.config.flush.messages=1"});
   ASSERT_TRUE(dotted.ok()) << dotted.to_string();
