@@ -115,9 +115,13 @@ class FalseAlarms(unittest.TestCase):
                     until={"time": "25s"}, expect={"harm_needs_cause": True})
 
     def test_a_follower_that_backs_off_explains_a_timeout_of_a_producer_without_retries(self):
-        self.passes("harm-has-cause", [{**SHOP, "rate": "1/s", "arrivals": "even", "config": {"retries": 0, "request.timeout.ms": 1500}}],
+        self.passes("impatient-producer", [{**SHOP, "rate": "1/s", "arrivals": "even", "config": {"retries": 0, "request.timeout.ms": 1500}}],
                     cluster={"brokers": 4, "controllers": 3, "config": {"replica.fetch.wait.max.ms": 1000}}, schedule="fifo",
                     topics={"copies": {"partitions": 2, "replication": 2}, "orders": {"replication": 2}}, expect={"harm_needs_cause": True})
+
+    def test_the_kill_of_a_process_explains_the_stall_of_its_stream(self):
+        self.passes("stall-has-cause", [SHOP, STREAM, {**STREAM, "id": "c2"}], fault("kill", "c2", "15s", restart_after="60s"), streams=COPY,
+                    topics={"orders": {"partitions": 2}, "copies": {}}, until={"time": "80s"}, expect={"harm_needs_cause": True})
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -58,6 +59,8 @@ class CauseChecks {
   CauseChecks(const Scenario& scenario, const Injections& injections, check::CheckReport& report)
       : scenario_(scenario), injections_(injections), report_(report) {
     result_.property = check::property("Ep3");
+    for (const Client& each : scenario.clients)
+      clients_.push_back(each.type == ClientType::kStream ? as_processor(scenario, each) : each);
   }
 
   void judge() {
@@ -73,8 +76,15 @@ class CauseChecks {
   static constexpr int64_t kSlackNs = 5 * check::kSecondNs;  // backoffs, elections and heartbeats
 
   const Client* find(const std::string& name) const {
-    const auto found = std::ranges::find(scenario_.clients, name, &Client::id);
-    return found == scenario_.clients.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(clients_, name, &Client::id);
+    return found == clients_.end() ? nullptr : &*found;
+  }
+  // A run sees neither the timers nor the decisions of a real program.
+  bool is_program(const std::string& name) const {
+    return find(name) != nullptr && find(name)->is_program();
+  }
+  static bool only_writes(const Client& client) {
+    return client.type == ClientType::kProducer || client.type == ClientType::kScript;
   }
   static int64_t ns_of(const Client& client, const char* name) {
     return metadata::find_config(client_config_defs(client.type), name) == nullptr
@@ -93,9 +103,10 @@ class CauseChecks {
   bool concerns(const Injection& injection, const Client& client) const {
     const Client* const other = find(injection.subject);
     if (other == nullptr || other == &client) return true;
-    if (client.type == ClientType::kProducer) return false;
+    if (only_writes(client)) return false;
     if (!group_of(client).empty() && group_of(client) == group_of(*other)) return true;
-    return other->type == ClientType::kProducer
+    if (other->type == ClientType::kApplication) return true;  // its topics are unknown
+    return only_writes(*other)
                ? std::ranges::find_first_of(client.topics, other->topics) != client.topics.end()
                : std::ranges::count(client.topics, other->to) > 0;
   }
@@ -111,9 +122,9 @@ class CauseChecks {
     if (is_of_cluster && injection.is_silent)
       ns += ns_of("replica.lag.time.max.ms") * 3 / 2 + ns_of("request.timeout.ms");
     if (injection.is_silent) ns += 2 * ns_of(client, "request.timeout.ms");
-    if (client.type != ClientType::kProducer) ns += rebalance_ns(injection, client);
+    if (!only_writes(client)) ns += rebalance_ns(injection, client);
     if (injection.kind == Injection::kStartOrStop) return ns;
-    for (const Client& each : scenario_.clients)
+    for (const Client& each : clients_)
       if (has_transactions(each) && concerns({.subject = each.id}, client))
         return ns + ns_of(each, "transaction.timeout.ms") +
                ns_of("transaction.abort.timed.out.transaction.cleanup.interval.ms");
@@ -172,6 +183,10 @@ class CauseChecks {
 
   void judge(const check::Stall& stall) {
     ++result_.cases["stall-has-cause"];
+    if (std::ranges::any_of(stall.members, [&](const auto& name) { return is_program(name); })) {
+      ++result_.excused["cause-unobserved"];
+      return;
+    }
     if (is_demanded(stall)) return;
     int64_t patience_ns = 0;
     for (const std::string& name : stall.members)
@@ -190,8 +205,7 @@ class CauseChecks {
       return meets(each, Need::kSetback) && each.from_ns < stall.to_ns();
     });
     // A backlog begins with the traffic, and drains at the speed of its client.
-    if (stall.is_backlog &&
-        (has_setback || std::ranges::any_of(scenario_.clients, has_transactions)))
+    if (stall.is_backlog && (has_setback || std::ranges::any_of(clients_, has_transactions)))
       ++result_.excused["slow-reader"];
     else if (explained_ns + kSlackNs < open_ns && is_destroyed())
       ++result_.excused["damaged-disk"];
@@ -220,7 +234,7 @@ class CauseChecks {
   }
 
   bool group_sets(const Client& client, const char* setting) const {
-    return std::ranges::any_of(scenario_.clients, [&](const Client& each) {
+    return std::ranges::any_of(clients_, [&](const Client& each) {
       return group_of(each) == group_of(client) && each.config.contains(setting);
     });
   }
@@ -228,7 +242,7 @@ class CauseChecks {
   // Returns whether two members of the client's group have the same group.instance.id.
   bool has_twin(const Client& client) const {
     std::set<std::string> ids;
-    return std::ranges::any_of(scenario_.clients, [&](const Client& each) {
+    return std::ranges::any_of(clients_, [&](const Client& each) {
       return group_of(each) == group_of(client) && each.config.contains("group.instance.id") &&
              !ids.insert(each.config.at("group.instance.id")).second;
     });
@@ -274,18 +288,22 @@ class CauseChecks {
     return need == Need::kRebalance || injection.kind != Injection::kStartOrStop;
   }
 
+  // A follower whose fetch has failed for a partition, such as a new one, backs off. It asks again
+  // only after its pending fetch has returned (Kafka's AbstractFetcherThread). Returns whether the
+  // harm follows from a write that times out meanwhile.
+  bool times_out_in_backoff(const check::HarmKind& kind, const Cause& cause,
+                            const Client& client) const {
+    return client.type == ClientType::kProducer &&
+           ns_of(client, "request.timeout.ms") <
+               ns_of("replica.fetch.backoff.ms") + ns_of("replica.fetch.wait.max.ms") &&
+           (cause.kind == Cause::kRetried || cause.kind == Cause::kExpired ||
+            kind.count == &Harm::key_out_of_order ||
+            (kind.count == &Harm::refused && client.config.contains("retries")));
+  }
+
   Need need_for(const check::HarmKind& kind, const Cause& cause, const Client& client) const {
     const ConfigValues& brokers = scenario_.cluster.config;
     if (has_twin(client) || (cause.kind == Cause::kPollInterval && is_overworked(client)))
-      return Need::kNothing;
-    // A follower that backs off holds up each write with acks=all. It asks for the partition again
-    // only after its pending fetch has returned.
-    if (client.type == ClientType::kProducer &&
-        ns_of(client, "request.timeout.ms") <
-            ns_of("replica.fetch.backoff.ms") + ns_of("replica.fetch.wait.max.ms") &&
-        (cause.kind == Cause::kRetried || cause.kind == Cause::kExpired ||
-         kind.count == &Harm::key_out_of_order ||
-         (kind.count == &Harm::refused && client.config.contains("retries"))))
       return Need::kNothing;
     if (kind.count == &Harm::refused && has_transactions(client) &&
         brokers.contains("transactional.id.expiration.ms"))
@@ -298,8 +316,7 @@ class CauseChecks {
          group_sets(client, "application.release.every")))
       return Need::kNothing;
     // A cooperative member reads on while it joins, and does not commit again before it revokes.
-    if (cause.kind == Cause::kUncommitted &&
-        std::ranges::any_of(scenario_.clients, [&](const Client& each) {
+    if (cause.kind == Cause::kUncommitted && std::ranges::any_of(clients_, [&](const Client& each) {
           return each.type == ClientType::kConsumer && group_of(each) == group_of(client) &&
                  is_cooperative(each);
         }))
@@ -322,6 +339,10 @@ class CauseChecks {
     const std::optional<int64_t> at_ns =
         is_timed ? injections_.time_of(part.cause.proof) : std::nullopt;
     for (const std::string& name : part.clients) {
+      if (is_program(name)) {
+        ++result_.excused["cause-unobserved"];
+        continue;
+      }
       const Client* const client = find(name);
       const Need need = client == nullptr ? Need::kNothing : need_for(kind, part.cause, *client);
       // A wrong order of keys is counted for the producer, also if a consumer has caused it.
@@ -344,6 +365,10 @@ class CauseChecks {
       }
       if (std::ranges::any_of(injections_.all(), explains)) {
         if (need == Need::kDestruction) ++result_.excused["recent-fault"];
+        continue;
+      }
+      if (times_out_in_backoff(kind, part.cause, *client)) {
+        ++result_.excused["impatient-producer"];
         continue;
       }
       // Work counts as repeated from its first time on, also if its commit is lost much later.
@@ -369,6 +394,7 @@ class CauseChecks {
   const Injections& injections_;
   check::CheckReport& report_;
   check::PropertyResult result_;
+  std::vector<Client> clients_;  // the processes of streams as processors
 };
 
 }  // namespace
