@@ -264,7 +264,7 @@ run_fuzz() {
 
 run_mutants() {
   if [[ ${1:-} == --coverage ]]; then install "${sanitizer_packages[@]}" llvm-19; else install; fi
-  if [[ ${1:-} =~ ^--(everywhere|patches|unpatched|fixes|coverage)$ ]]; then
+  if [[ ${1:-} =~ ^--(everywhere|patches|sources|unpatched|fixes|coverage)$ ]]; then
     compile dev --target faultline generate_scenarios
     exec "tests/mutants/${1#--}.py" "${@:2}"
   fi

@@ -20,7 +20,7 @@ import shlex
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import mutate
@@ -40,6 +40,7 @@ SCENARIOS = ("cluster-swarm", "queue-storm", "disk-storm", "restless-groups", "c
              "gray-network", "long-outage", "swarm", "exactly-once", "cluster-changes", "groups-rolling", "group", "zombies",
              "compaction-under-fire", "controllers-apart", "housekeeping", "rolling-restart", "streams/clicks-per-page", "work-queue",
              "poison-records", "dead-disk", "one-stays-down")
+STRICT = ("--set", "expect.harm_needs_cause=true")  # the shipped files leave it off
 SEEDS_IN_TURN = 2
 GENERATED_IN_TURN = 5  # they take about as long as a turn of a shipped scenario
 HANGS_AFTER = 10  # as a multiple of the CPU time of the original code
@@ -122,7 +123,7 @@ def play(program: str, scenario: str, seeds: range, cpu_max_s: float | None = No
     results = HOME / f"played-{os.getpid()}.jsonl"
     results.unlink(missing_ok=True)
     ran = watched.run([program, "check", scenario, "--seeds", f"{seeds[0]}..{seeds[-1]}",
-                       "--results", str(results)], str(ROOT), cpu_max_s)
+                       *STRICT, "--results", str(results)], str(ROOT), cpu_max_s)
     lines = results.read_text(encoding="utf-8").splitlines()[1:] if results.exists() else []
     results.unlink(missing_ok=True)
     outcomes = [json.loads(line) for line in lines]
@@ -154,11 +155,12 @@ class Original:
         return self.played[scenario, seeds]
 
 
-def judge(program: str, original: Original, seconds: float) -> dict[str, Any]:
+def judge(program: str, original: Original, seconds: float, chosen: Iterable[tuple[str, range]] | None = None) -> dict[str, Any]:
     """Returns the scenario and seed that found the mutant and the rule that it broke, if any, the CPU time used, and how many
-    seeds had a different fingerprint before that. A seed that also fails with the original code finds nothing."""
+    seeds had a different fingerprint before that. A seed that also fails with the original code finds nothing.
+    `chosen` replaces the turns of the search."""
     spent, seeds, reached = 0.0, 0, 0
-    for scenario, numbers in original.turns():
+    for scenario, numbers in chosen or original.turns():
         was = original.play(scenario, numbers)
         now = play(program, scenario, numbers, 10 + HANGS_AFTER * was["cpu_s"])
         spent += now["cpu_s"]

@@ -17,6 +17,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import everywhere
@@ -25,6 +26,8 @@ import watched
 
 WHY_LINES = 56  # the verdict, the events, the decision and the changed steps
 WHY_SECONDS = 120
+
+type Measure = Callable[[str, everywhere.Original], dict[str, Any]]  # takes the patched program
 
 
 def mutant_of(patch: str, root: pathlib.Path) -> mutate.Mutant:
@@ -51,12 +54,17 @@ def explain(program: str, original: str, found: str) -> list[str]:
     """Returns the first lines of what `faultline why` prints about the run that found the error. Only its lines from
     `since` on depend on the original program."""
     scenario, _, seed = found.rpartition(" ")
-    told = watched.run([program, "why", scenario, "--seed", seed, "--since", original, "-v"],
+    told = watched.run([program, "why", scenario, "--seed", seed, *everywhere.STRICT, "--since", original, "-v"],
                        str(everywhere.ROOT), WHY_SECONDS)
     return [line for line in told.output.splitlines() if line.strip()][:WHY_LINES]
 
 
-def play(patch: str, planter: everywhere.JoinedPlanter, original: everywhere.Original, seconds: float) -> dict[str, Any]:
+def search(program: str, original: everywhere.Original, seconds: float) -> dict[str, Any]:
+    entry = everywhere.judge(program, original, seconds)
+    return entry | {"why": explain(program, original.program, entry["found"]) if entry["found"] else []}
+
+
+def play(patch: str, planter: everywhere.JoinedPlanter, original: everywhere.Original, measure: Measure) -> dict[str, Any]:
     """Returns the entry of a patch in the journal, without its key."""
     try:
         mutant = mutant_of(patch, everywhere.ROOT)
@@ -65,8 +73,34 @@ def play(patch: str, planter: everywhere.JoinedPlanter, original: everywhere.Ori
         program = planter.program("faultline")
     except (ValueError, RuntimeError) as bad:
         return {"bad": str(bad)}
-    entry = everywhere.judge(program, original, seconds)
-    return entry | {"why": explain(program, original.program, entry["found"]) if entry["found"] else []}
+    return measure(program, original)
+
+
+def campaign(files: list[pathlib.Path], name: str, measure: Measure) -> Iterator[tuple[pathlib.Path, dict[str, Any]]]:
+    """Yields each patch with its entry. Measures only those that the journal of this name lacks for the present build."""
+    everywhere.HOME.mkdir(parents=True, exist_ok=True)
+    original = everywhere.Original()
+    build = hashlib.sha256(pathlib.Path(original.program).read_bytes()).hexdigest()
+    journal = everywhere.HOME / f"{name}.jsonl"
+    lines = journal.read_text(encoding="utf-8").splitlines() if journal.exists() else []
+    known = {entry["key"]: entry for entry in map(json.loads, lines)}
+    with tempfile.TemporaryDirectory(dir=everywhere.HOME) as home:  # several campaigns can run at once
+        planter = everywhere.JoinedPlanter(home=pathlib.Path(home))
+        for file in files:
+            patch = file.read_text(encoding="utf-8")
+            key = hashlib.sha256((build + patch).encode()).hexdigest()
+            if key not in known:
+                known[key] = {"key": key} | play(patch, planter, original, measure)
+                with journal.open("a", encoding="utf-8") as output:
+                    output.write(json.dumps(known[key]) + "\n")
+            yield file, known[key]
+
+
+def patches_in(folder: str) -> list[pathlib.Path]:
+    files = sorted(pathlib.Path(folder).glob("*.patch"))
+    if not files:
+        raise argparse.ArgumentTypeError(f"{folder} contains no *.patch files")
+    return files
 
 
 def row(name: str, entry: dict[str, Any]) -> str:
@@ -81,28 +115,13 @@ def row(name: str, entry: dict[str, Any]) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev mutants --patches", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("folder", type=pathlib.Path, help="folder with *.patch files")
+    parser.add_argument("folder", type=patches_in, help="folder with *.patch files")
     parser.add_argument("--seconds", type=float, default=360, help="CPU seconds for each patch")
     options = parser.parse_args()
-    files = sorted(options.folder.glob("*.patch"))
-    if not files:
-        parser.error(f"{options.folder} contains no *.patch files")
-    everywhere.HOME.mkdir(parents=True, exist_ok=True)
-    planter, original = everywhere.JoinedPlanter(), everywhere.Original()
-    build = hashlib.sha256(pathlib.Path(original.program).read_bytes()).hexdigest()
-    journal = everywhere.HOME / f"patches-{options.seconds:g}.jsonl"
-    lines = journal.read_text(encoding="utf-8").splitlines() if journal.exists() else []
-    known = {entry["key"]: entry for entry in map(json.loads, lines)}
     entries = []
-    for file in files:
-        patch = file.read_text(encoding="utf-8")
-        key = hashlib.sha256((build + patch).encode()).hexdigest()
-        if key not in known:
-            known[key] = {"key": key} | play(patch, planter, original, options.seconds)
-            with journal.open("a", encoding="utf-8") as output:
-                output.write(json.dumps(known[key]) + "\n")
-        entries.append(known[key])
-        print(row(file.stem, known[key]), flush=True)
+    for file, entry in campaign(options.folder, f"patches-{options.seconds:g}", lambda *programs: search(*programs, options.seconds)):
+        entries.append(entry)
+        print(row(file.stem, entry), flush=True)
     played = [entry for entry in entries if "bad" not in entry]
     print(f"\n{sum(bool(entry['found']) for entry in played)} of {len(played)} errors found")
     return 0 if len(played) == len(entries) else 1

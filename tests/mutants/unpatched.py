@@ -16,6 +16,7 @@ import itertools
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import subprocess
 import sys
@@ -68,12 +69,12 @@ def main() -> int:
         seeds = range(options.first, options.first + count)
         results = home / f"{scenario.replace('/', '-')}.jsonl"
         subprocess.run([program, "check", f"scenarios/{scenario}.json", "--seeds", f"{seeds[0]}..{seeds[-1]}", "--jobs", str(options.jobs),
-                        "--resume", str(results)], cwd=everywhere.ROOT, stdout=subprocess.DEVNULL, check=False)
+                        *everywhere.STRICT, "--resume", str(results)], cwd=everywhere.ROOT, stdout=subprocess.DEVNULL, check=False)
         failures = failures_of(results, seeds)
         failed += len(failures)
         print(f"{scenario:26} {count:5} seeds, {len(failures)} failed", flush=True)
         for seed, rule in failures.items():
-            print(f"  faultline why scenarios/{scenario}.json --seed {seed}   # {rule}", flush=True)
+            print(f"  faultline why scenarios/{scenario}.json --seed {seed} {shlex.join(everywhere.STRICT)}   # {rule}", flush=True)
     print(f"\n{failed} of {options.seeds} seeds failed")
     return 1 if failed else 0
 
