@@ -49,8 +49,7 @@ TEST(Override, a_key_can_be_added_to_a_short_form) {
   EXPECT_EQ(outcome.scenario.expect.verdict, Verdict::kUnknown);
   EXPECT_TRUE(outcome.scenario.expect.harm_needs_cause);
   EXPECT_EQ(outcome.scenario.cluster.brokers.at(1).rack, "east");
-  EXPECT_TRUE(
-      parse({"cluster.brokers=2", "cluster.brokers.b2.rack=a"}).to_string().contains("no keys"));
+  EXPECT_TRUE(parse({"seed=2", "seed.first=1"}).to_string().contains("has no keys"));
 }
 
 TEST(Override, the_name_of_an_existing_topic_may_have_dots) {
