@@ -72,7 +72,9 @@ class SkippingChecker final : public PropertyChecker {
     const bool has_fetched = next_.contains({reader_of(moment), partition_of(event)});
     Offset& next = next_[{reader_of(moment), partition_of(event)}];
     Offset& end = read_end_[{group->second, partition_of(event)}];
-    if (has_fetched && event.offset > next && next >= end) end = event.offset;
+    if (has_fetched && event.offset > next &&
+        (next >= end || ends_compacted_batch(partition_of(event), end, event.offset)))
+      end = event.offset;
     next = event.offset;
   }
   void on(const Moment& moment, const history::PassedOver& event) {
@@ -115,14 +117,19 @@ class SkippingChecker final : public PropertyChecker {
   }
 
  private:
+  // Returns whether the first compacted batch that ends after `from` ends at `to`. A batch keeps
+  // its last offset when compaction removes its last records.
+  bool ends_compacted_batch(const TopicPartition& partition, Offset from, Offset to) {
+    const std::set<Offset>& batch_ends = compacted_ends_[partition];
+    const auto next = batch_ends.upper_bound(from);
+    return next != batch_ends.end() && *next == to;
+  }
+
   void judge(const Moment& moment, const Place& place, Offset offset, const char* what) {
     const auto [end, is_first] = read_end_.try_emplace(place, offset);
     count_check("group-skips-nothing");
     if (is_first || offset <= end->second) return;
-    // A batch keeps its last offset when compaction removes its last records.
-    const std::set<Offset>& batch_ends = compacted_ends_[place.second];
-    if (const auto next = batch_ends.upper_bound(end->second);
-        next != batch_ends.end() && *next == offset) {
+    if (ends_compacted_batch(place.second, end->second, offset)) {
       end->second = offset;
       return;
     }

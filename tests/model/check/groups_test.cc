@@ -9,6 +9,7 @@
 #include "broker/history/applications.h"
 #include "broker/history/clients.h"
 #include "broker/history/commits.h"
+#include "broker/history/compaction.h"
 #include "broker/history/operations.h"
 #include "broker/history/replicas.h"
 #include "broker/history/transactions.h"
@@ -575,6 +576,19 @@ TEST(GroupCheckers, Gp6_lets_a_member_pass_a_first_batch_that_compaction_has_emp
   story.fetch(1);
   story.commit(3, 1, 1);
   EXPECT_EQ(story.end().property("Gp6")->violations, 0U);
+}
+
+// Seed 54000120 of swarm-everything.
+TEST(GroupCheckers, Gp6_lets_a_member_that_reads_again_pass_an_emptied_batch) {
+  for (const bool is_compacted : {true, false}) {
+    GroupStory story;
+    story.make_reader();
+    if (is_compacted) story.tell(1, history::LogCompacted{"orders", 0, 0, 4, {{3, 3, 2}}, {61}});
+    story.read(6, 0, {1, 2});
+    story.read(6, 4, {5, 6});
+    story.commit(3, 1, 6);
+    EXPECT_EQ(story.end().property("Gp6")->violations == 0, is_compacted);
+  }
 }
 
 // Seed 2185 of exactly-once.
