@@ -39,6 +39,9 @@ class Findings(unittest.TestCase):
     def test_late_heartbeat_swallows_an_assignment_of_the_java_client(self):
         self.shows(play("differences/reject_overtaken_heartbeats.yaml", "--clients", "java"), "never processed", "(Gp7)")
 
+    def test_a_static_leader_of_the_java_client_misses_a_new_partition(self):
+        self.shows(play("findings/static-leader.yaml", "--clients", "java"), "t-1: it has no consumer", "(Gp7)")
+
     def test_two_members_own_a_partition(self):
         self.shows(play("differences/take_over_between_heartbeats.yaml"), "(Gp1)")
 
