@@ -180,7 +180,7 @@ class Membership {
   int32_t joined_epoch_ = -1;
   Duration epoch_interval_ = seconds(5);
   Alarm heartbeat_alarm_;
-  SharedAlarm answered_;  // the coordinator was found, or has decided a commit of commit_now()
+  SharedAlarm answered_;  // the coordinator was found, or a commit has ended
   std::optional<Endpoint> coordinator_;
   Instant heard_at_{};  // when the coordinator was found, or last answered a heartbeat
   std::optional<Error> failure_;

@@ -194,6 +194,7 @@ Task<void> Membership::commit_in_background(GroupPositions positions) {
   const Result<NextStep> next = co_await commit(std::move(positions));
   if (!next) co_return;
   is_committing_ = false;
+  answered_.ring();
   apply_answer(*next);
   if (*next == NextStep::kFindCoordinator || *next == NextStep::kRetry)
     next_commit_ = env_.clock.now() + config_.connection.retry_backoff;
@@ -343,12 +344,17 @@ Task<Result<GroupPositions>> Membership::committed(std::vector<TopicPartition> p
 }
 
 Task<Result<void>> Membership::leave() {
+  const Instant deadline =
+      env_.clock.now() + std::min(kClosePatience, config_.connection.request_timeout);
+  // Cancelling a commit closes its connection, so it could overwrite the last one, which uses a new
+  // connection. Java's client sends both on the same one.
+  while (is_committing_ && env_.clock.now() < deadline)
+    CO_TRY(co_await answered_.wait_until(deadline));
   scope_.cancel();
   CO_TRY(co_await scope_.join());
-  const Duration patience = std::min(kClosePatience, config_.connection.request_timeout);
   Task<Result<void>> leaving = commit_and_leave();
-  const Result<void> left = co_await with_deadline(env_.executor, env_.timers,
-                                                   env_.clock.now() + patience, std::move(leaving));
+  const Result<void> left =
+      co_await with_deadline(env_.executor, env_.timers, deadline, std::move(leaving));
   give_up(reader_.assignment(), history::RevokeReason::kLeft);
   const bool is_late = !left && left.error().code == ErrorCode::kTimedOut;
   co_return is_late ? Result<void>() : left;

@@ -61,6 +61,10 @@ TEST(Regressions, the_leader_of_a_group_repeats_a_failed_request_for_metadata) {
   passes("leader-without-metadata.yaml");
 }
 
+TEST(Regressions, a_pending_commit_does_not_overwrite_that_of_a_closing_consumer) {
+  passes("commit-while-closing.yaml");
+}
+
 // No timeline reaches this race, so the test depends on its seed.
 TEST(Regressions, a_member_that_is_removed_while_it_joins_gives_up_its_partitions) {
   held(regression_text("removed-while-joining.yaml"), 220'698'150);
