@@ -42,7 +42,7 @@ SCENARIOS = ("cluster-swarm", "queue-storm", "disk-storm", "restless-groups", "c
              "poison-records", "dead-disk", "one-stays-down")
 STRICT = ("--set", "expect.harm_needs_cause=true")  # the shipped files leave it off
 SEEDS_IN_TURN = 2
-GENERATED_IN_TURN = 5  # they take about as long as a turn of a shipped scenario
+GENERATED_IN_TURN = 5
 HANGS_AFTER = 10  # as a multiple of the CPU time of the original code
 
 
@@ -103,7 +103,7 @@ def shipped() -> Iterator[str]:
 
 
 def turns(first: int = 1) -> Iterator[tuple[str, range]]:
-    """Yields (file, seeds) endlessly. Generated scenarios get about half of the time."""
+    """Yields (file, seeds) endlessly. Five of seven runs are generated."""
     seeds = {name: itertools.count(first, SEEDS_IN_TURN) for name in BROAD + SCENARIOS}
     drawn = generated(first)
     for name in shipped():
