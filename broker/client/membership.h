@@ -180,14 +180,15 @@ class Membership {
   int32_t joined_epoch_ = -1;
   Duration epoch_interval_ = seconds(5);
   Alarm heartbeat_alarm_;
-  SharedAlarm answered_;  // the coordinator was found, or a commit has ended
+  SharedAlarm answered_;  // the coordinator was found, or has decided a commit of commit_now()
   std::optional<Endpoint> coordinator_;
   Instant heard_at_{};  // when the coordinator was found, or last answered a heartbeat
   std::optional<Error> failure_;
   bool is_polling_ = false;
   Instant polled_at_{};
   Instant next_commit_{};
-  bool is_committing_ = false;
+  bool is_committing_ = false;  // automatically, in the background
+  SharedAlarm commit_ended_{env_.timers};
   uint64_t commits_begun_ = 0;
   uint64_t newest_commit_ = 0;          // the newest commit that was sent
   uint64_t awaited_commit_ = 0;         // counts the calls of commit_now() that retry

@@ -194,7 +194,7 @@ Task<void> Membership::commit_in_background(GroupPositions positions) {
   const Result<NextStep> next = co_await commit(std::move(positions));
   if (!next) co_return;
   is_committing_ = false;
-  answered_.ring();
+  commit_ended_.ring();
   apply_answer(*next);
   if (*next == NextStep::kFindCoordinator || *next == NextStep::kRetry)
     next_commit_ = env_.clock.now() + config_.connection.retry_backoff;
@@ -349,7 +349,7 @@ Task<Result<void>> Membership::leave() {
   // Cancelling a commit closes its connection, so it could overwrite the last one, which uses a new
   // connection. Java's client sends both on the same one.
   while (is_committing_ && env_.clock.now() < deadline)
-    CO_TRY(co_await answered_.wait_until(deadline));
+    CO_TRY(co_await commit_ended_.wait_until(deadline));
   scope_.cancel();
   CO_TRY(co_await scope_.join());
   Task<Result<void>> leaving = commit_and_leave();
