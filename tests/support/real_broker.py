@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A `faultline-broker` process for tests, on a free port and with a temporary directory. It always ends with the test."""
+import contextlib
 import os
 import re
 import select
@@ -101,8 +102,13 @@ class Broker:
         with open(f"/proc/{self.process.pid}/statm", encoding="ascii") as file:
             return int(file.read().split()[1]) * os.sysconf("SC_PAGESIZE")
 
-    def descriptors(self):
-        return len(os.listdir(f"/proc/{self.process.pid}/fd"))
+    def sockets(self):
+        """Returns the number of its open sockets. Files do not count, because it may open one at any time."""
+        count = 0
+        for entry in os.scandir(f"/proc/{self.process.pid}/fd"):
+            with contextlib.suppress(FileNotFoundError):  # it has just been closed
+                count += os.readlink(entry.path).startswith("socket:")
+        return count
 
     def cpu_seconds(self):
         with open(f"/proc/{self.process.pid}/stat", encoding="ascii") as file:
