@@ -62,6 +62,7 @@ void CatchUps::update(Partition& partition) {
     if (replica.is_assigned) ended_.push_back(result_of(*node.open, /*is_done=*/true));
     node.open.reset();
     node.returned_ns = -1;
+    node.has_new_disk = false;
   }
   const auto count = [](int64_t& sum, bool& was, bool is) {
     if (std::exchange(was, is) != is) sum += is ? 1 : -1;
@@ -79,6 +80,12 @@ void CatchUps::fall_behind(int32_t node, bool is_new) {
   if (!is_new && own.returned_ns >= 0 && now_ns_ <= own.returned_ns + bounds().recovery.ns())
     result = {result.node, CatchUp::kReturned, own.returned_ns};
   own.open = {std::move(result), node};
+}
+
+void CatchUps::on(const Moment& moment, const history::DiskDamaged& event) {
+  using enum history::DamageKind;
+  if (event.why == kDiskReplaced || event.why == kDiskLost)
+    nodes_[moment.header.node].has_new_disk = true;
 }
 
 void CatchUps::on(const Moment& moment, const history::NodeStarted&) {
@@ -156,10 +163,12 @@ CatchUp CatchUps::result_of(const Open& open, bool is_done) const {
   result.length_ns = now_ns_ - result.from_ns;
   result.copying_ns = open.first_copy_ns < 0 ? 0 : now_ns_ - open.first_copy_ns;
   result.missing = open.latest.missing;
+  // A power loss may also empty the young logs of a run, but takes only the end of a full one.
+  const bool is_empty = result.reason == CatchUp::kReassigned || nodes_.at(open.node).has_new_disk;
   for (const Partition& each : partitions_) {
     const auto own = each.replicas.find(open.node);
     const int64_t written_ms = (each.last_ns - each.first_ns) / 1'000'000;
-    if (own != each.replicas.end() && own->second.began_ns >= result.from_ns &&
+    if (is_empty && own != each.replicas.end() && own->second.began_ns >= result.from_ns &&
         each.first_ns < result.from_ns && written_ms > 0)
       result.refilled.emplace_back(each.state->name.topic, each.bytes * 1000 / written_ms);
   }

@@ -24,6 +24,7 @@ class CatchUps : public ClusterReader {
   void on(const Moment& moment, const history::LogAppended& event);
   void on(const Moment& moment, const history::LogRecovered& event);
   void on(const Moment& moment, const history::LogDeleted& event);
+  void on(const Moment& moment, const history::DiskDamaged& event);
   void on(const Moment& moment, const history::NodeStarted&);
   void on(const Moment& moment, const history::NodeCrashed&) { go_down(moment.header.node); }
   void on(const Moment& moment, const history::NodeStopped&) { go_down(moment.header.node); }
@@ -79,7 +80,8 @@ class CatchUps : public ClusterReader {
   struct Node {
     std::set<uint32_t> behind;  // partitions, by number
     std::optional<Open> open;
-    int64_t returned_ns = -1;  // when it restarted; -1 once it has caught up
+    int64_t returned_ns = -1;   // when it restarted; -1 once it has caught up
+    bool has_new_disk = false;  // until it has caught up
     std::map<std::string, int64_t> written;
   };
 

@@ -70,7 +70,7 @@ struct CatchUp {
   int64_t missing = 0;
   int64_t estimate_ns = 0;
   std::string limited_by{};  // continues "because"
-  // The topic and the bytes a second of each partition that it copied from the first record on.
+  // The topic and the bytes a second of each partition that it copied to a new disk or replica.
   std::vector<std::pair<std::string, int64_t>> refilled{};
   // What these hold after a full retention, and the length of that copy at the measured pace; -1 if
   // it would not gain. Both are 0 if the logs were full, or if no retention limits them.

@@ -103,12 +103,12 @@ class Copies(InFolder):
         self.assertIn("6 hours (assumed", self.call("layout score now.json --racks any"))
 
     def test_a_run_adds_the_time_for_a_full_retention_only_to_an_empty_broker(self):
-        def catch_up(kind, down="20s"):
+        def catch_up(kind, down="20s", at="30s"):
             self.write("run.json", {
                 "version": 1, "rules": "kafka-4.4", "scale": 200, "clients": [SHOP], "until": {"time": "70s", "settle": "10s"},
                 "cluster": {"brokers": 3, "controllers": 1, "disk": {"throughput": "60MB", "page_cache": "8GiB"}},
                 "topics": {"t": {"partitions": 3, "replication": 3, "config": {"retention.ms": 86_400_000}}},
-                "faults": {"timeline": [{"at": "30s", "kind": kind, "node": "b3", "restart_after": down}]}})
+                "faults": {"timeline": [{"at": at, "kind": kind, "node": "b3", "restart_after": down}]}})
             return self.result("run run.json")["load"]["catch_ups"][0]
 
         empty = catch_up("disk_replaced")  # the page cache takes the whole copy of this run
@@ -116,6 +116,7 @@ class Copies(InFolder):
         self.assertAlmostEqual(empty["retained_ms"] / 1000 / (864e9 / 50e6), 1, delta=0.05)
         self.assertAlmostEqual(catch_up("disk_replaced", "3s")["retained_bytes"] / 864e9, 1, delta=0.1)  # it copies before it leaves the ISR
         self.assertEqual(catch_up("kill")["retained_bytes"], 0)
+        self.assertEqual(catch_up("power_loss", at="3s")["retained_bytes"], 0)  # it loses its logs only because they are young
 
 
 class Files(InFolder):
