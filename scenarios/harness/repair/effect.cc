@@ -87,9 +87,9 @@ int64_t remaining_ns(const Stall& stall, const CheckReport& after) {
   return longest_ns < check::kStallMinNs ? longest_ns : 0;
 }
 
-int64_t longest_ns(const CheckReport& report, check::Activity activity) {
+Stall longest_stall(const CheckReport& report, check::Activity activity) {
   const auto first = std::ranges::find(report.stalls, activity, &Stall::activity);
-  return first == report.stalls.end() ? 0 : first->length_ns;
+  return first == report.stalls.end() ? Stall{} : *first;
 }
 
 int64_t median_latency_ns(const CheckReport& report) {
@@ -153,13 +153,15 @@ int64_t add_waits(const Target& target, const CheckReport& before, const CheckRe
                   std::vector<std::string>& parts) {
   int64_t longer_ns = 0;
   for (const auto activity : {check::Activity::kWrites, check::Activity::kReads}) {
-    const int64_t old_ns = longest_ns(before, activity);
-    const int64_t now_ns = longest_ns(after, activity);
+    const int64_t old_ns = longest_stall(before, activity).length_ns;
+    const Stall now = longest_stall(after, activity);
+    const int64_t now_ns = now.length_ns;
     if (now_ns <= old_ns + old_ns / 10) continue;
     if (target.stall == nullptr || target.stall->activity != activity ||
         now_ns != remaining_ns(*target.stall, after))
-      parts.push_back(
-          fmt::format("{} then stall for {}", to_string(activity), check::length_text(now_ns)));
+      parts.push_back(fmt::format("{} {} {}", to_string(activity),
+                                  now.is_backlog ? "are then late by up to" : "then stall for",
+                                  check::length_text(now_ns)));
     longer_ns = std::max(longer_ns, now_ns);
   }
   const int64_t old_ns = median_latency_ns(before);

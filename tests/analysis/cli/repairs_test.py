@@ -76,6 +76,10 @@ class Trials(Case):
         self.assertRegex(self.call("run", UNCLEAN), r"(?s)^RESULT .*\nFAULTS .*\nLOST .*\n  only with .*\n"
                                                     r"  try +--set \S+unclean.leader.election.enable=false\n  effect +loses none; writes then stall for 30")
 
+    def test_the_effect_calls_a_backlog_late_reads_and_not_a_stall(self):
+        played = scenario([shop(ONE, rate="20/s"), billing({"max.poll.records": 10}, record_time="40ms")], [CUT_OFF])
+        self.assertRegex(" ".join(self.call("run", played).split()), r"acks=all effect loses none;.* reads are then late by up to ")
+
     def test_what_was_not_simulated_says_so(self):
         self.assertRegex(self.call("run", UNCLEAN, "--no-try"), r"\nLOST .*\n(  .*\n)*  try +\(not simulated\) --set")
         self.assertFalse(any(each["simulated"] for each in worst(self.play(UNCLEAN, "--no-try"), "lost")[1]["repairs"]))
