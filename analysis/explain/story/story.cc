@@ -116,6 +116,19 @@ class Teller {
     return last_ns;
   }
 
+  // Nobody understands a restart without its fault, so that is needed as much.
+  void keep_fault_of(const Happening& repair, Need need) {
+    const auto faults = std::views::reverse(chronicle_);
+    const auto fault = std::ranges::find_if(faults, [&](const Happening& each) {
+      return each.kind == Happening::kFault && each.step.time_ns <= repair.step.time_ns &&
+             each.step.nodes == repair.step.nodes;
+    });
+    if (fault == faults.end()) return;
+    for (Candidate& each : steps_)
+      if (each.step.time_ns == fault->step.time_ns && each.step.nodes == fault->step.nodes)
+        each.need = std::min(each.need, need);
+  }
+
   // Adds what has happened in (from_ns, to_ns], the latest first, and returns that.
   std::vector<const Happening*> add_course(int64_t from_ns, int64_t to_ns) {
     std::vector<const Happening*> course;
@@ -131,10 +144,12 @@ class Teller {
       const auto times = std::ranges::count_if(chronicle_, is_like);
       if (times > 1 && &*std::ranges::find_if(chronicle_, is_like) != &each) continue;
       const bool is_first = seen.insert(each.kind).second;
-      const bool is_turn =
-          course.size() == 1 ||
-          (is_first && (each.kind == Happening::kFencing || each.kind == Happening::kController));
-      StoryStep& step = add(is_turn ? kTurn : is_first ? kHelpful : kFiller, each.step);
+      const bool is_major = each.kind == Happening::kFencing ||
+                            each.kind == Happening::kController || each.kind == Happening::kFault;
+      const bool is_turn = course.size() == 1 || (is_first && is_major);
+      const Need need = is_turn ? kTurn : is_first ? kHelpful : kFiller;
+      if (each.kind == Happening::kRepair) keep_fault_of(each, need);
+      StoryStep& step = add(need, each.step);
       if (times > 1) step.text += fmt::format(" This happens {} times.", times);
     }
     return course;
@@ -219,6 +234,16 @@ class Teller {
     add(kTurn, {stall.refused_ns, std::move(text), stall.members});
   }
 
+  // Returns " from 40.5 s on" if the main cause has followed a later fault of the stall.
+  std::string onset_text(const Cause& cause, const std::vector<const Happening*>& course) const {
+    const auto proof = events_.find(cause.proof);
+    const int64_t proof_ns = proof ? events_.header(*proof).time_ns : -1;
+    const bool is_later = std::ranges::any_of(course, [&](const Happening* each) {
+      return each->kind == Happening::kFault && each->step.time_ns <= proof_ns;
+    });
+    return is_later ? fmt::format(" from {:.1f} s on", static_cast<double>(proof_ns) / 1e9) : "";
+  }
+
   // `harm` describes what follows from the stall; it may be empty.
   void tell_stall(const check::Stall& stall, const std::string& harm = {}) {
     const Cause& cause = stall.cause();
@@ -241,7 +266,7 @@ class Teller {
         cause.timer_ns > 0 && cause.text.ends_with(fmt::format(" {}", cause.setting));
     if (cause.kind == Cause::kFailover) start += failover_text(stall);
     if (!has_session)
-      start += cause ? fmt::format(" Cause: {}{}.", cause.text,
+      start += cause ? fmt::format(" Cause{}: {}{}.", onset_text(cause, course), cause.text,
                                    lacks_value ? " (" + length_text(cause.timer_ns) + ")" : "")
                      : " The state of the cluster shows no cause.";
     steps_[first].step.text = report::sentence(one_line(start));
@@ -263,7 +288,8 @@ class Teller {
               cause.kind == Cause::kNoCoordinator || cause.kind == Cause::kUnreachable))
       end += parts_text(stall, course);
     if (cause.kind == Cause::kDeadMember && stall.causes.size() == 1 &&
-        stall.length_ns < cause.timer_ns && !stall.is_endless)
+        stall.length_ns < cause.timer_ns && !stall.is_endless &&
+        std::ranges::count(course, Happening::kRepair, &Happening::kind) == 0)
       end += ", as the session counts from the last heartbeat";
     if (!harm.empty()) end += ". " + harm;
     add(kAlways, {stall.to_ns(), std::move(end), stall.members, stall.partitions});

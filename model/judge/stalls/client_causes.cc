@@ -419,7 +419,9 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
     Cause cause{is_rebalancing ? Cause::kRebalance : Cause::kDeadMember,
                 fmt::format("{} {}, and {}", setup.name,
                             is_silent ? causes_.absence({node}) : "had ended without leaving",
-                            is_rebalancing ? "the rebalance waited" : "kept its partitions"),
+                            is_rebalancing    ? "the rebalance waited"
+                            : setup.is_static ? "kept its partitions as a static member, at most"
+                                              : "kept its partitions"),
                 {},
                 each.ended,
                 {node}};

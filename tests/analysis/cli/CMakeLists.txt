@@ -29,7 +29,7 @@ faultline_script_test(cli.causes causes_test.py ${faultline} PARTS Faults Links 
 faultline_script_test(cli.advice advice_test.py ${faultline} PARTS Timeouts Conditions Campaigns EndOfRun LABELS sim)
 faultline_script_test(cli.reproductions reproductions_test.py ${faultline} PARTS Defaults Shrinking LABELS sim)
 faultline_script_test(cli.placement placement_test.py ${faultline} PARTS Replicas Answers Clients LABELS sim)
-faultline_script_test(cli.story story_test.py ${faultline} PARTS Templates Subject Story LABELS sim)
+faultline_script_test(cli.story story_test.py ${faultline} PARTS Templates Subject Steps Story LABELS sim)
 faultline_script_test(cli.first_screen first_screen_test.py ${faultline} LABELS sim)
 faultline_script_test(cli.story story_test.py ${faultline} PARTS Layout Harms LABELS sim long)
 faultline_script_test(cli.scale scale_test.py ${faultline} PARTS Quick LABELS sim)

@@ -166,6 +166,39 @@ class Subject(Case):
         self.assertAlmostEqual(float(whole), sum(seconds), delta=0.25)
 
 
+class Steps(Case):
+    def why(self, text, codes=(0,)):
+        (self.folder / "s.yaml").write_text("version: 1\nrules: kafka-4.4\n" + text)
+        return " ".join(self.call("why", "s.yaml", "--no-try", codes=codes).split())
+
+    def two_kills(self, min_in_sync, leader_dies):
+        return self.why(f"""cluster: {{brokers: 2, controllers: 3}}
+topics: {{audit: {{replication: 2, config: {{min.insync.replicas: {min_in_sync}, unclean.leader.election.enable: true}}}}}}
+clients: [{{id: app, type: producer, topic: audit, rate: 5/s}}]
+until: {{time: 80s}}
+faults:
+  timeline:
+    - {{kind: kill, at: 8s, node: b2, restart_after: 30s}}
+    - {{kind: kill, at: {leader_dies}, node: b1, restart_after: 40s}}""")
+
+    def test_a_cause_that_follows_a_second_fault_says_when_it_began(self):
+        text = self.two_kills(min_in_sync=2, leader_dies="30s")
+        began, killed = re.search(r"Cause from ([\d.]+) s on: audit-0 had only b2 in its ISR.* ([\d.]+) s b1 is killed", text).groups()
+        self.assertGreater(float(began), float(killed))
+
+    def test_a_restart_comes_with_its_fault(self):
+        self.assertRegex(self.two_kills(min_in_sync=1, leader_dies="24s"), r"b2 is killed.* will be lost.* b2 restarts")
+
+    def test_a_static_member_that_returns_does_not_wait_for_its_session(self):
+        text = self.why("""cluster: {brokers: 3}
+topics: {t: {partitions: 4, replication: 3}}
+clients: [{id: p, type: producer, topic: t, rate: 20/s}, {id: c, count: 2, type: consumer, topic: t, config: {group.id: g, group.instance.id: i}}]
+faults: {timeline: [{at: 15s, kind: kill, node: c1, restart_after: 10s}]}
+until: {time: 40s}""")
+        self.assertIn("kept its partitions as a static member, at most for session.timeout.ms (45 s)", text)
+        self.assertNotIn("last heartbeat", text)
+
+
 class Harms(Case):
     def test_each_everyday_harm_has_a_story_that_names_its_setting_and_figure(self):
         for name, (_, setting, _, played) in EVERYDAY.items():
