@@ -287,9 +287,13 @@ class Teller {
               cause.kind == Cause::kNoLeader || cause.kind == Cause::kTooFewInSync ||
               cause.kind == Cause::kNoCoordinator || cause.kind == Cause::kUnreachable))
       end += parts_text(stall, course);
+    const auto is_return = [&](const Happening* each) {
+      return each->kind == Happening::kRepair && !cause.nodes.empty() &&
+             each->step.nodes.contains(events_.node_name(cause.nodes.front()));
+    };
     if (cause.kind == Cause::kDeadMember && stall.causes.size() == 1 &&
         stall.length_ns < cause.timer_ns && !stall.is_endless &&
-        std::ranges::count(course, Happening::kRepair, &Happening::kind) == 0)
+        std::ranges::none_of(course, is_return))
       end += ", as the session counts from the last heartbeat";
     if (!harm.empty()) end += ". " + harm;
     add(kAlways, {stall.to_ns(), std::move(end), stall.members, stall.partitions});

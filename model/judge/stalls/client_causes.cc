@@ -420,7 +420,7 @@ Cause ClientCauses::of_group(const Waiting& waiting, int32_t reader) const {
                 fmt::format("{} {}, and {}", setup.name,
                             is_silent ? causes_.absence({node}) : "had ended without leaving",
                             is_rebalancing    ? "the rebalance waited"
-                            : setup.is_static ? "kept its partitions as a static member, at most"
+                            : setup.is_static ? "as a static member could keep its partitions"
                                               : "kept its partitions"),
                 {},
                 each.ended,

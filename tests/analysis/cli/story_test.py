@@ -195,7 +195,7 @@ topics: {t: {partitions: 4, replication: 3}}
 clients: [{id: p, type: producer, topic: t, rate: 20/s}, {id: c, count: 2, type: consumer, topic: t, config: {group.id: g, group.instance.id: i}}]
 faults: {timeline: [{at: 15s, kind: kill, node: c1, restart_after: 10s}]}
 until: {time: 40s}""")
-        self.assertIn("kept its partitions as a static member, at most for session.timeout.ms (45 s)", text)
+        self.assertIn("as a static member could keep its partitions for session.timeout.ms (45 s)", text)
         self.assertNotIn("last heartbeat", text)
 
 
