@@ -10,7 +10,7 @@ if(NOT CMAKE_CXX_COMPILER AND (SKBUILD OR NOT DEFINED ENV{CXX}))
   endif()
 endif()
 set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Quick, Debug or RelWithDebInfo")
-project(faultline VERSION 0.7.0 LANGUAGES CXX)
+project(faultline VERSION 0.8.0 LANGUAGES CXX)
 
 option(FAULTLINE_TESTS "Build the tests (needs GoogleTest and RapidCheck)" ON)
 option(FAULTLINE_BENCH "Define the benchmarks (needs Google Benchmark)" ON)

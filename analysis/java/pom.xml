@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>faultline</groupId>
   <artifactId>faultline-junit</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>6.1.3</version><scope>provided</scope>
