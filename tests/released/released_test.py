@@ -17,6 +17,7 @@ import unittest
 
 FOLDER = pathlib.Path(__file__).resolve().parent
 RELEASES = sorted(path for path in FOLDER.iterdir() if path.is_dir() and path.name != "__pycache__")
+OF_0_8_0 = FOLDER / "e048a3e9"
 sys.path.insert(0, str(FOLDER.parent / "support"))
 
 from interface import promises
@@ -48,7 +49,7 @@ class Released(unittest.TestCase):
             self.assertTrue({"kind", "node"} <= json.loads(events[0]).keys(), events[0])
             sends = [json.loads(line)["payload"] for line in events if '"kind":"client.send_invoked"' in line]
             self.assertTrue(all(send["send_id"] > 0 for send in sends))
-            keys = {f"key-{number}" for number in range(5)} if run.parent.name == "de6395d2" else {""}  # version 3 added the key
+            keys = {f"key-{number}" for number in range(5)} if run.parent.name in ("de6395d2", OF_0_8_0.name) else {""}  # version 3 added the key
             self.assertEqual(keys, {send["key"] for send in sends})
             self.assertTrue(self.tool("why", run).strip())
             with tempfile.TemporaryDirectory() as folder:
@@ -86,6 +87,30 @@ class Released(unittest.TestCase):
 
     def test_a_replay_keeps_the_placement_of_its_release(self) -> None:
         self.assertIn("placement=legacy", self.tool("replay", FOLDER / "6ade1342" / "six-brokers.flrun", "--no-try", code=3))  # Kafka's rules have changed
+
+    def test_a_recorded_run_keeps_the_placement_that_it_has_drawn(self) -> None:
+        def placement(run: object) -> dict[tuple[str, int], list[int]]:
+            decided = (json.loads(line)["payload"] for line in self.tool("events", run, "--kind", "controller.partition", "--json").splitlines())
+            return {(each["topic"], each["partition"]): each["in_sync"] for each in decided if each["partition_epoch"] == 0}
+
+        recorded = placement(OF_0_8_0 / "run.flrun")
+        self.assertEqual(len(recorded), 5)
+        with tempfile.TemporaryDirectory() as folder:
+            for name, is_same in (("run.flrun", True), ("scenario.json", False)):
+                self.tool("run", OF_0_8_0 / name, "--seed", 8, "--no-try", "--out", f"{folder}/{name}.flrun")
+                self.assertEqual(is_same, placement(f"{folder}/{name}.flrun") == recorded, name)
+
+    def test_a_shrunk_scenario_keeps_its_subject(self) -> None:
+        shrunk = OF_0_8_0 / "templates" / "reordered-shrunk.yaml"
+        subject = r"^RESULT .* stored out of order"
+        self.assertRegex(self.tool("why", shrunk, "--no-try"), subject)
+        with tempfile.TemporaryDirectory() as folder:
+            plain = pathlib.Path(folder, shrunk.name)
+            plain.write_text(re.sub(r"(?m)^symptom:.*", "", shrunk.read_text(encoding="utf-8")), encoding="utf-8")
+            self.assertNotRegex(self.tool("why", plain, "--no-try"), subject)
+
+    def test_a_chosen_layout_is_read(self) -> None:
+        self.assertIn("11 partitions", self.tool("layout", "score", OF_0_8_0 / "shop-chosen.yaml"))
 
     def test_templates_keep_their_exit_codes(self) -> None:
         listings = sorted(FOLDER.glob("*/exit-codes.txt"))
